@@ -27,7 +27,7 @@ spec:
       automountServiceAccountToken: false
       # Variables for each Service of the namespace: the node asks for none of them.
       enableServiceLinks: false
-      # preStop (5 s) and the node's own leave (at most 20 s) fit in, also on a busy machine.
+      # GRAPEVINE_DRAIN and the node's own leave (at most 20 s) fit in, also on a busy machine.
       terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
@@ -105,6 +105,10 @@ spec:
             # For `kubectl exec grapevine-0 -- grapevine cluster`.
             - name: GRAPEVINE_URL
               value: http://127.0.0.1:8080
+            # Until every proxy has heard that the pod ends, requests still come. The node serves them for this long
+            # after SIGTERM, and asks their clients to connect anew.
+            - name: GRAPEVINE_DRAIN
+              value: 5s
           ports:
             - name: http
               containerPort: 8080
@@ -136,11 +140,6 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          lifecycle:
-            # Until every proxy has heard that the pod ends, requests still come; the node answers them meanwhile.
-            preStop:
-              sleep:
-                seconds: 5
           resources:
             requests:
               cpu: 250m

@@ -124,6 +124,10 @@ spec:
             - name: TLS_DIRECTORY
               value: /etc/grapevine-tls
             {{- end }}
+            {{- with int .Values.preStopSeconds }}
+            - name: GRAPEVINE_DRAIN
+              value: {{ . }}s
+            {{- end }}
             {{- if .Values.tokens.enabled }}
             - name: ACCESS_DIRECTORY
               value: /etc/grapevine-access
@@ -182,12 +186,6 @@ spec:
           livenessProbe:
             {{- dict "periodSeconds" 10 "timeoutSeconds" 5 "failureThreshold" 6
                 | list . "livenessProbe" "/health/live" | include "grapevine.probe" | nindent 12 }}
-          {{- with int .Values.preStopSeconds }}
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: {{ . }}
-          {{- end }}
           resources:
             {{- include "grapevine.resources" . | nindent 12 }}
           volumeMounts:

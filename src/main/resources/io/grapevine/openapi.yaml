@@ -294,6 +294,7 @@ paths:
             Grapevine-TTL: {$ref: '#/components/headers/Grapevine-TTL'}
             Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
             Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+            Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
           content: {application/octet-stream: {schema: {type: string, format: binary}}}
         '204': {$ref: '#/components/responses/Changed'}
         '404': {$ref: '#/components/responses/NotFound'}
@@ -333,6 +334,7 @@ paths:
             Grapevine-TTL: {$ref: '#/components/headers/Grapevine-TTL'}
             Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
             Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+            Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
           content: {application/json: {schema: {$ref: '#/components/schemas/Counter'}}}
         '409':
           description: >-
@@ -387,6 +389,7 @@ paths:
           headers:
             Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
             Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+            Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
           content: {application/json: {schema: {$ref: '#/components/schemas/BatchResults'}}}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
@@ -410,6 +413,7 @@ paths:
           headers:
             Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
             Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+            Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
           content: {application/json: {schema: {$ref: '#/components/schemas/BatchResults'}}}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
@@ -1253,6 +1257,7 @@ paths:
       security: []
       parameters:
         - {name: strong, in: query, description: Also requires a leader of strong keys., schema: {type: boolean}}
+        - {name: fresh, in: query, description: Also requires that the node is not stale., schema: {type: boolean}}
       responses:
         '200': {description: The report., content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}}
         '503':
@@ -1606,7 +1611,11 @@ components:
     ETag: {description: The version of the value., schema: {type: string}}
     Grapevine-Session: {description: 'The session token, if the request had one.', schema: {type: string}}
     Grapevine-Acks: {description: 'How many members hold the write, if the request asked.', schema: {type: string}}
-    Grapevine-Stale: {description: '`true` if a strong key was read without a leader.', schema: {type: string}}
+    Grapevine-Stale:
+      description: >-
+        `true` if the node may lack writes that others have acknowledged, if a write gave up on all its peers, or if a
+        strong key was read without a leader. A write with this header has still happened.
+      schema: {type: string}
     Retry-After: {description: Seconds after which to try again., schema: {type: string}}
     Repr-Digest: {description: The SHA-256 of the value (RFC 9530)., schema: {type: string}}
     Grapevine-TTL: {description: 'The seconds left, such as `1799.951`, or `none`.', schema: {type: string}}
@@ -1628,24 +1637,29 @@ components:
         ETag: {$ref: '#/components/headers/ETag'}
         Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
         Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+        Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
     Changed:
       description: The key was changed.
       headers:
         ETag: {$ref: '#/components/headers/ETag'}
         Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
         Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+        Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
     Removed:
       description: The key was removed.
       headers:
         Grapevine-Session: {$ref: '#/components/headers/Grapevine-Session'}
         Grapevine-Acks: {$ref: '#/components/headers/Grapevine-Acks'}
+        Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
     NotModified:
       description: The client has the current version.
       headers:
         ETag: {$ref: '#/components/headers/ETag'}
         Grapevine-TTL: {$ref: '#/components/headers/Grapevine-TTL'}
+        Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}
     NotFound:
-      description: There is no such key.
+      description: There is no such key. A node that is still loading responds with 503 instead.
+      headers: {Grapevine-Stale: {$ref: '#/components/headers/Grapevine-Stale'}}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     NotConfigured:
       description: The node is not configured for this, or has no such item.

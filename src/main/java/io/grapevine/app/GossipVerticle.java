@@ -135,7 +135,8 @@ final class GossipVerticle extends VerticleBase {
             resolver.onSeveralAddresses(seed -> StartupWarnings.unknownClusterSize(config, seed.host())
                     .ifPresent(text -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "initial-nodes-unset", text))));
             resolver.start();
-            begun.complete();
+            // Behind the first look-up, so that a node without seeds is not loading any more when its start completes.
+            context.runOnContext(lookedUp -> begun.complete());
         });
         return begun.future();
     }

@@ -222,6 +222,7 @@ public final class GrapevineNode {
                 parts.snapshotSection(), core.peers(), checks);
         checks.start();
         addressWatch.watch();
+        driver.trackStaleness();
         ports.serve(core, cluster, metrics, administration);
         Snapshots kept = snapshots;
         if (kept == null) {
@@ -256,6 +257,21 @@ public final class GrapevineNode {
     }
 
     // ---- stop
+
+    /**
+     * Prepares a stop while a load balancer may still send requests. The node fails its readiness probe, ends its feeds
+     * and lets its HTTP clients go, but serves all requests and stays a full member.
+     *
+     * @return completes after {@code nanos}; at once if the node cannot continue
+     */
+    Future<Void> drain(long nanos) {
+        if (nanos == 0 || stopping || refusal.isDone()) {
+            return Future.succeededFuture();
+        }
+        cluster.onDraining();
+        ports.http().drain();
+        return vertx.timer(nanos, TimeUnit.NANOSECONDS);
+    }
 
     /**
      * Leaves the cluster and stops. The node becomes unready, sends its Redis clients to another node, finishes the requests in flight, and waits for a limited time until the other

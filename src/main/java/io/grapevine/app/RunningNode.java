@@ -17,9 +17,16 @@ import org.jspecify.annotations.Nullable;
  *     or its clock is wrong. Otherwise it never completes
  * @param reloader null if the node cannot reload its config
  * @param leave makes the node leave its cluster, finish the requests in flight and close; blocks until that is done
+ * @param drainNanos for how long {@code leave} first goes on serving, while it lets the clients go
  */
 public record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal,
-        @Nullable Reloader reloader, Runnable leave) {
+        @Nullable Reloader reloader, Runnable leave, long drainNanos) {
+
+    /** A node without a drain time. */
+    public RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip,
+            CompletionStage<String> refusal, @Nullable Reloader reloader, Runnable leave) {
+        this(name, http, https, redis, sentinel, gossip, refusal, reloader, leave, 0);
+    }
 
     /** Starts a node that does not warm up. */
     public static RunningNode start(NodeConfig config, @Nullable ConfigFile file) {
@@ -28,9 +35,17 @@ public record RunningNode(String name, HostPort http, boolean https, HostPort re
 
     /** As {@link StandaloneNode#start}. */
     public static RunningNode start(NodeConfig config, @Nullable ConfigFile file, long warmUpNanos) {
+        return start(config, file, warmUpNanos, 0);
+    }
+
+    /** The same with a {@link DrainTime}. */
+    public static RunningNode start(NodeConfig config, @Nullable ConfigFile file, long warmUpNanos, long drainNanos) {
         StandaloneNode started = StandaloneNode.start(config, file, warmUpNanos);
         GrapevineNode node = started.node();
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
-                node.reloader(), () -> started.stop().toCompletableFuture().join());
+                node.reloader(), () -> {
+                    node.drain(drainNanos).otherwiseEmpty().toCompletionStage().toCompletableFuture().join();
+                    started.stop().toCompletableFuture().join();
+                }, drainNanos);
     }
 }

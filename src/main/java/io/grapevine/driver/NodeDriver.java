@@ -43,6 +43,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     private final DriverCounters counters;
     private final CoreFailures failures;
     private final EventQueue events;
+    private final StalenessView staleness;
 
     private volatile DatagramTransport datagrams = NoTransport.DATAGRAMS;
     private volatile StreamTransport streams = NoTransport.STREAMS;
@@ -85,6 +86,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         this.counters = new DriverCounters(outbox);
         this.failures = new CoreFailures(node.name(), counters);
         this.events = new EventQueue(failures);
+        this.staleness = new StalenessView(node.staleness());
         this.notBeforeNanos = clock.now().nanos();
         this.latestNanos = notBeforeNanos;
         this.sleepLimit = new SleepLimit(notBeforeNanos);
@@ -262,6 +264,23 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     /** For how long to hold back answers to writes, as of the last input. */
     public long writeDelayNanos() {
         return writeDelayNanos;
+    }
+
+    /** Starts to keep {@link #staleness} up to date. To be called before the node serves clients. */
+    public void trackStaleness() {
+        run((n, now) -> staleness.enable());
+    }
+
+    /** Whether the node may lack writes that others have acknowledged. Needs no lock. */
+    public StalenessView staleness() {
+        return staleness;
+    }
+
+    /** Returns when {@link #staleness} reflects every write that has given up on a peer so far. Rarely blocks. */
+    public void awaitStaleness() {
+        if (staleness.isOutdated()) {
+            run((n, now) -> {});
+        }
     }
 
     public DriverCounters counters() {
@@ -493,6 +512,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     private void leave(Now now, boolean onLoop) {
         try {
             poll(now);
+            staleness.update(now, pauseDetector.pauseNanos());
             long delayNanos = node.replication().writes().writeDelayNanos(now);
             if (delayNanos != writeDelayNanos) {
                 writeDelayNanos = delayNanos;

@@ -1,5 +1,7 @@
 package io.grapevine.driver;
 
+import io.grapevine.base.Deadlines;
+
 /**
  * Finds out from the gossip loop how late it runs, and whether the whole process was paused.
  *
@@ -51,6 +53,11 @@ final class PauseDetector {
         if (wakeupNanos - nextNanos > 0 && wakeupNanos - checkedNanos <= 2 * INTERVAL_NANOS) {
             nextNanos = wakeupNanos;
         }
+    }
+
+    /** From when on the process counts as paused, unless the loop runs before; {@code NEVER} without a loop. */
+    long pauseNanos() {
+        return running ? Deadlines.after(lastTurnNanos, STANDSTILL_NANOS) : Deadlines.NEVER;
     }
 
     /** How long the process was paused until now. Each pause is reported once; 0 if there was none. */

@@ -78,6 +78,12 @@ public final class HttpEndpoint {
         this.service = service;
     }
 
+    /** Ends the feeds, and asks each client to connect anew after its next response. All requests are still served. */
+    public void drain() {
+        feeds.end();
+        connections.drain();
+    }
+
     /**
      * Closes the port. Requests in flight get {@code drainTimeoutMillis} to finish, and each connection ends where its client can tell. New
      * connections are answered until the existing ones have ended.

@@ -59,6 +59,9 @@ final class HttpVerticle extends VerticleBase {
             HttpService service = endpoint.service();
             if (service != null) {
                 service.loopLag().accept(lateNanos);
+                if (service.cluster().releasesClients()) {
+                    endpoint.connections().releaseOld(service.cluster()::releasesClients);
+                }
             }
             if (dispatcher != null) {
                 dispatcher.onSecond();

@@ -158,6 +158,11 @@ final class FailureDetector {
         return next;
     }
 
+    /** When the next regular probe starts at the latest; {@code NEVER} while there are no other members. */
+    long nextProbeNanos() {
+        return currentProbe != null ? currentProbe.endNanos() : nextProbeNanos;
+    }
+
     void onWakeup(long nowNanos) {
         for (Iterator<Probe> probes = extraProbes.iterator(); probes.hasNext(); ) {
             if (isOver(nowNanos, probes.next())) {

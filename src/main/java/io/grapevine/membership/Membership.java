@@ -475,6 +475,17 @@ public final class Membership {
         return table.hash() + MemberTable.hashOf(self.record());
     }
 
+    /** When the next probe will have timed out, if no peer answers; {@code NEVER} while there is no peer. */
+    public long nextProbeTimeoutNanos() {
+        long start = parts.detector.nextProbeNanos();
+        return start == Deadlines.NEVER ? start : Deadlines.after(start, settings.probeTimeoutNanos());
+    }
+
+    /** How many records of other members there are, former runs included. */
+    public int recordCount() {
+        return table.live().size() + table.gone().size();
+    }
+
     /** Whether a peer is known to run the previous release. */
     public boolean hasOutdatedPeer() {
         return table.hasOutdated();

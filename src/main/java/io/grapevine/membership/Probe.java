@@ -47,6 +47,11 @@ final class Probe {
         return answered ? endNanos : Deadlines.earlier(againNanos, endNanos);
     }
 
+    /** When this probe ends at the latest. */
+    long endNanos() {
+        return endNanos;
+    }
+
     boolean isOver(long nowNanos) {
         return Deadlines.isDue(nowNanos, endNanos);
     }

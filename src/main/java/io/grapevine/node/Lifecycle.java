@@ -128,6 +128,11 @@ public final class Lifecycle {
         return isLoadingEntries(now) || seams.strong.isLoading();
     }
 
+    /** As {@link #isLoading}, for merged entries, and only before the node has been ready once. */
+    boolean isLoadingFirstEntries(Now now) {
+        return restoring || !wasReady() && isLoadingEntries(now);
+    }
+
     private boolean isLoadingEntries(Now now) {
         return restoring || isRefused() && !wasReady() || replication.readiness().isLoading(now) && !quorum.isAlone(now);
     }

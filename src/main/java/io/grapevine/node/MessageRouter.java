@@ -79,6 +79,9 @@ final class MessageRouter {
     private void onDatagram(Now now, Address from, Envelope envelope) {
         long wallMillis = wallMillis(envelope);
         boolean own = envelope.sender().equals(map.self());
+        if (!own) {
+            node.staleness().onHeard(now);
+        }
         // A new member sends its record and its digest in one datagram. Membership goes first, so that replication
         // knows the sender.
         for (NodeMessage message : envelope.messages()) {

@@ -56,6 +56,7 @@ public final class Node {
     private final SeedProbes seedProbes;
     private final Lifecycle lifecycle;
     private final ClusterMembers members;
+    private final StalenessCheck staleness;
     private final ClientWrites writes;
     private final MemoryGuard memory;
     private final TypedWrites typedWrites;
@@ -89,6 +90,7 @@ public final class Node {
         seedProbes = new SeedProbes(streams);
         lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), parts);
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
+        staleness = new StalenessCheck(parts, lifecycle, members);
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
         typedWrites = new TypedWrites(parts, writes);
@@ -149,6 +151,11 @@ public final class Node {
 
     public Lifecycle lifecycle() {
         return lifecycle;
+    }
+
+    /** Whether this node may lack writes that others have acknowledged. */
+    public StalenessCheck staleness() {
+        return staleness;
     }
 
     /** For its state. Its inputs come through this class, which tells the other parts of the changes. */
@@ -352,6 +359,7 @@ public final class Node {
     /** As {@link Membership#forget}. What has expired here stays expired, even if that member has renewed it. */
     public void forgetMember(Now now, String name) {
         membership.forget(name);
+        staleness.onMembersChanged();
         afterInput(now);
         replication.expiry().forget(name);
     }
@@ -371,6 +379,7 @@ public final class Node {
         if (membership.connected()) {
             membership.disconnect(now);
             replication.disconnect(now);
+            staleness.onMembersChanged();
             upkeep.onMemberLost(now);
             afterInput(now);
         }
@@ -476,6 +485,7 @@ public final class Node {
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));
         }
+        staleness.onMembersChanged();
     }
 
     private void fence(Now now) {

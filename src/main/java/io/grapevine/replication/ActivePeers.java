@@ -10,6 +10,7 @@ import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class ActivePeers {
     /** The one that waits for the next changes of this node; null if none does. */
     private @Nullable SyncWait syncWait;
     private boolean isOver;
+    private final AtomicInteger giveUpCount = new AtomicInteger();
     private final ReplicationCounters counters;
 
     /** @param deltaQueues creates the queue for a peer */
@@ -200,6 +202,7 @@ final class ActivePeers {
     private void passOver(SyncWait late, boolean all) {
         for (PeerState peerState : kept) {
             if (peerState.deltaQueue != null && (all || !PeerConnections.isAlive(peerState)) && peerState.deltaQueue.holdsBack(late)) {
+                giveUpCount.incrementAndGet();
                 peerState.deltaQueue.fallBehind();
             }
         }
@@ -250,6 +253,7 @@ final class ActivePeers {
     void remove(PeerState gone) {
         kept.remove(gone);
         gone.isKept = false;
+        giveUpCount.incrementAndGet();
         release(gone);
         connections.close(gone);
         gone.deltaQueue = null;
@@ -387,6 +391,11 @@ final class ActivePeers {
                 action.accept(peerState.deltaQueue);
             }
         }
+    }
+
+    /** As {@link PeerContact#giveUpCount}. */
+    int giveUpCount() {
+        return giveUpCount.get();
     }
 
     /** How many peers have queues. */

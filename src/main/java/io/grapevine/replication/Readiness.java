@@ -72,7 +72,7 @@ public final class Readiness {
     }
 
     /** Whether this node has to complete an exchange before it is ready. */
-    boolean needsExchange() {
+    public boolean needsExchange() {
         return requiredExchanges.isNeeded() || catchUp.isNeeded();
     }
 

@@ -98,6 +98,8 @@ public final class Replication {
     private final Bootstrap bootstrap;
     private final RequiredExchanges requiredExchanges;
     private final Readiness readiness;
+    private final Resync resync;
+    private final PeerContact contact;
     private final DrainCheck drainCheck;
 
     // Expiry and eviction
@@ -150,13 +152,18 @@ public final class Replication {
         requiredExchanges = new RequiredExchanges(settings, map);
         CatchUp catchUp = new CatchUp(map, regions);
         readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp);
+        resync = new Resync(settings, regions);
+        contact = new PeerContact(peerTable, regions, activePeers);
         WorkBudget budget = new WorkBudget();
         digestServer = new DigestServer(map, wire, payloadBytes);
         touchRepair = new TouchRepair(digestServer, disseminator, wire);
         antiEntropy = new AntiEntropy(settings, map, counters, peerTable, catchUp,
                 (number, peer, pullOnly) -> new DigestExchange(number, peer, pullOnly, touchRepair, map, wire,
                         digestServer, pulls, deltaReceiver, disseminator, budget, counters),
-                peerState -> gossip().onExchangeDone(peerState, peerState.wasReady));
+                peerState -> {
+                    resync.onExchangeDone(peerState);
+                    gossip().onExchangeDone(peerState, peerState.wasReady);
+                });
         antiEntropy.setAwaited(readiness::needsExchange);
         bootstrap = new Bootstrap(map, wire, budget, counters);
         repairs = new RepairTrigger(
@@ -274,6 +281,8 @@ public final class Replication {
             }
         } else if (message instanceof Gossip said) {
             if (peerState != null) {
+                resync.onGossip(
+                        now, peerState, said.membersHash() == gossip.membersHash(), said.digest() == map.digest());
                 gossip.onGossip(now, peerState, said);
             }
         } else if (message instanceof Announce announce) {
@@ -368,6 +377,7 @@ public final class Replication {
     public void onPause(Now now) {
         requiredExchanges.requireExchange(now, false, "stood still: the process was paused and is catching up");
         activePeers.onPause(now);
+        resync.require();
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();
         nextTickNanos = now.nanos();
@@ -514,6 +524,14 @@ public final class Replication {
 
     public Readiness readiness() {
         return readiness;
+    }
+
+    public Resync resync() {
+        return resync;
+    }
+
+    public PeerContact contact() {
+        return contact;
     }
 
     public Backlog backlog() {

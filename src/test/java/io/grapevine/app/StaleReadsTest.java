@@ -61,8 +61,9 @@ final class StaleReadsTest {
                     assertThat(Objects.requireNonNull(late.next()).path("kind").asText()).isEqualTo("stale");
                 }
                 cluster.http(1).must("PUT", "/v1/entries/m", NO_BODY);
-                assertThat(isStale(cluster.http(1).getEntry("m"))).isFalse();
-                assertThat(Objects.requireNonNull(merged.next()).path("kind").asText()).isEqualTo("created");
+                // A disconnected node reaches no majority either.
+                assertThat(isStale(cluster.http(1).getEntry("m"))).isTrue();
+                awaitKind(merged, "created");
 
                 cluster.http(1).must("POST", "/v1/cluster/connect", NO_BODY);
                 awaitKind(strong, "fresh");

@@ -169,7 +169,7 @@ final class ChartTest {
         Manifests manifests = Chart.render("grapevine", "--values=" + Chart.ALL_VALUES, "--set=image.digest=" + digest);
         PodTemplate pod = manifests.pod();
         assertThat(config(pod).http().idleTimeout()).hasSeconds(620);
-        assertThat(pod.container().at("/lifecycle/preStop/sleep/seconds").intValue()).isEqualTo(30);
+        assertThat(pod.drain()).hasSeconds(30);
         assertThat(pod.spec().get("terminationGracePeriodSeconds").intValue()).isEqualTo(70);
         assertThat(pod.container().get("readinessProbe")).isEqualTo(JSON.readTree("""
                 {"httpGet": {"path": "/health/ready", "port": "http", "scheme": "HTTPS"},
@@ -180,7 +180,7 @@ final class ChartTest {
                 .contains("7946", "15008");
         assertThat(List.of(pod.container(), manifests.one("Job", "grapevine-upgrade"))).allSatisfy(object ->
                 assertThat(object.findValue("image").asText()).endsWith("/grapevine:1.0@" + digest));
-        assertThat(Chart.render("grapevine", "--set=preStopSeconds=0").pod().container().has("lifecycle")).isFalse();
+        assertThat(Chart.render("grapevine", "--set=preStopSeconds=0").pod().drain()).isZero();
     }
 
     @Test

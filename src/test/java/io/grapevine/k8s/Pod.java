@@ -133,14 +133,14 @@ final class Pod implements AutoCloseable {
     }
 
     /**
-     * Deletes the pod as {@code kubectl delete pod} does: preStop, SIGTERM, and SIGKILL after the grace period.
+     * Deletes the pod as {@code kubectl delete pod} does: SIGTERM, and SIGKILL after the grace period.
      *
      * @return the exit code of the node
      */
     int delete() {
         ending = true;
         long endNanos = System.nanoTime() + template.grace().toNanos();
-        if (container.endsWithin(template.preStop())) {
+        if (container.endsWithin(Duration.ZERO)) {
             throw new AssertionError(name + " did not wait for SIGTERM:\n" + container.output());
         }
         container.signal("TERM");

@@ -3,6 +3,7 @@ package io.grapevine.k8s;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.grapevine.app.DrainTime;
 import io.kubernetes.client.custom.Quantity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -145,9 +146,11 @@ final class PodTemplate {
                 probe.get("failureThreshold").intValue());
     }
 
-    /** Returns the time from the deletion of a pod to SIGTERM. */
-    Duration preStop() {
-        return Duration.ofSeconds(container.at("/lifecycle/preStop/sleep/seconds").intValue());
+    /** Returns for how long a node goes on serving after SIGTERM. */
+    Duration drain() {
+        JsonNode variable = variables().get(DrainTime.VARIABLE);
+        String value = variable == null ? "" : variable.get("value").textValue();
+        return Duration.ofNanos(DrainTime.nanos(Map.of(DrainTime.VARIABLE, value)).orElseThrow());
     }
 
     /** Returns the time from the deletion of a pod to SIGKILL. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Replaces the pods of a StatefulSet one after the other, then all at once, and scales it up and down. */
 class StatefulSetRollOutIT extends StatefulSetStory {
 
-    /** The time after which proxies send nothing more to a deleted pod. It has to be shorter than preStop, also on a busy machine. */
+    /** The time after which proxies send nothing more to a deleted pod. It has to be shorter than the drain, also on a busy machine. */
     private static final Duration PROXIES_HEAR = Duration.ofSeconds(2);
 
     /** A new StatefulSet with volumes adopts the pods of the one before ({@code kubectl delete statefulset --cascade=orphan}). */

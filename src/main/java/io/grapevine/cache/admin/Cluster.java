@@ -6,6 +6,7 @@ import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
+import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberState;
 import java.io.IOException;
 import java.util.Map;
@@ -38,6 +39,7 @@ public final class Cluster {
     /** Both are guarded by the driver's lock. */
     private boolean heldByOperator;
     private boolean started;
+    private volatile boolean isDraining;
 
     /** @param connectAtStart {@code gossip.connect} of the config */
     public Cluster(NodeDriver driver, boolean connectAtStart) {
@@ -76,10 +78,34 @@ public final class Cluster {
         return driver.call((node, now) -> node.readiness(now));
     }
 
+    /** The node will stop soon. It serves as before, but load balancers should drop it. */
+    public void onDraining() {
+        isDraining = true;
+    }
+
+    public boolean isDraining() {
+        return isDraining;
+    }
+
     /** Whether this node is in touch with more than half of the members, as far as its failure detector can tell. */
     public boolean reachesMajority() {
         return driver.call((node, now) ->
                 2 * (node.connected() ? node.members().living().size() : 1) > node.members().count());
+    }
+
+    /** Whether this node may lack writes that others have acknowledged. Needs no lock. */
+    public Staleness staleness() {
+        return staleness(driver.nanos());
+    }
+
+    /** The same for a caller that has just read the node's clock. */
+    public Staleness staleness(long nanos) {
+        return driver.staleness().at(nanos);
+    }
+
+    /** Whether this node is stale or unready, and its clients had better connect to another one. Needs no lock. */
+    public boolean releasesClients() {
+        return driver.staleness().releasesClients();
     }
 
     /** The state of this node's snapshots. */

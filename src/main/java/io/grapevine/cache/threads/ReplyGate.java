@@ -147,7 +147,7 @@ public final class ReplyGate {
             if (written != null) {
                 List<Runnable> group = new ArrayList<>();
                 held = group;
-                wait = written.whenDone(() -> eventLoop.execute(() -> runAll(group))) ? written : null;
+                wait = written.whenDone(() -> eventLoop.execute(() -> release(group))) ? written : null;
             }
             return join(() -> {
                         if (!delay(release)) {
@@ -174,6 +174,12 @@ public final class ReplyGate {
          */
         public boolean join(Runnable task) {
             return wait != null && !wait.isDone() && held.add(task);
+        }
+
+        /** The replies have to tell whether their writes gave up on the peers. */
+        private void release(List<Runnable> group) {
+            driver.awaitStaleness();
+            runAll(group);
         }
 
         /** If one task fails, the others still run. */

@@ -171,7 +171,9 @@ final class BlobApi {
         Query query = exchange.query();
         int limit = query.limit();
         List<Blob> found = service.list(query.utf8("prefix"), query.utf8("after"), limit + 1);
-        exchange.answer(200, MediaType.JSON, BlobJson.of(found, limit));
+        if (!exchange.refuseIfLoading()) {
+            exchange.answer(200, MediaType.JSON, BlobJson.of(found, limit));
+        }
     }
 
     void onAvailability(HttpExchange exchange) throws BadRequestException {
@@ -207,7 +209,9 @@ final class BlobApi {
     // ---- refusals
 
     private static void refuseMissing(HttpExchange exchange) {
-        exchange.refuse(404, "this node has no blob with this key");
+        if (!exchange.refuseIfLoading()) {
+            exchange.refuse(404, "this node has no blob with this key");
+        }
     }
 
     /** Refuses a request, whose body may not have been read. */

@@ -15,9 +15,10 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Ends an HTTP/1 connection when the node stops: with the response to its last request, or after an idle time.
+ * Ends an HTTP/1 connection with the response to its last request. When the port closes, it also ends an idle one.
  *
  * <p>The last of several pipelined requests is not known when it arrives. So the newest request is held back until another one follows, or
  * none has followed for {@link #PIPELINED_NANOS}. Then it is passed on as if the client had sent {@code Connection: close}. For one
@@ -36,33 +37,59 @@ final class LastRequest extends ChannelInboundHandlerAdapter {
     private final List<Object> newest = new ArrayList<>();
     private int heldBytes;
     private long quietSinceNanos = System.nanoTime();
+    /** False as soon as the node wants to keep its clients again. */
+    private BooleanSupplier isWanted = () -> true;
+    private boolean closesIdle;
+    private boolean isLookDue;
 
     private LastRequest(FastPath fastPath) {
         this.fastPath = fastPath;
     }
 
-    /** Adds this handler to a connection that has a {@link FastPath}. */
-    static void install(ChannelPipeline pipeline) {
-        ChannelHandlerContext behind = pipeline.context(FastPath.class);
-        if (pipeline.get(LastRequest.class) == null) {
-            RequestDecoder decoder = pipeline.get(RequestDecoder.class);
-            if (decoder != null) {
-                // Requests that are answered without being decoded would not be held back.
-                decoder.decodeAll();
-            }
-            pipeline.addBefore(behind.name(), null, new LastRequest((FastPath) behind.handler()));
+    /**
+     * Adds this handler to a connection that has a {@link FastPath}, unless it has one.
+     *
+     * @param isWanted asked when the next request arrives. If it says no, the connection stays open
+     * @param closesIdle whether the connection also ends if no request arrives
+     */
+    static void install(ChannelPipeline pipeline, BooleanSupplier isWanted, boolean closesIdle) {
+        LastRequest handler = pipeline.get(LastRequest.class);
+        if (handler == null) {
+            ChannelHandlerContext behind = pipeline.context(FastPath.class);
+            handler = new LastRequest((FastPath) behind.handler());
+            decodeAll(pipeline, true);
+            pipeline.addBefore(behind.name(), null, handler);
+        }
+        handler.isWanted = isWanted;
+        if (closesIdle && !handler.closesIdle) {
+            handler.closesIdle = true;
+            handler.quietSinceNanos = System.nanoTime();
+            handler.lookLater(pipeline.context(handler));
+        }
+    }
+
+    /** Requests that are answered without being decoded would not be held back. */
+    private static void decodeAll(ChannelPipeline pipeline, boolean all) {
+        RequestDecoder decoder = pipeline.get(RequestDecoder.class);
+        if (decoder != null) {
+            decoder.decodeAll(all);
         }
     }
 
     @Override
-    public void handlerAdded(ChannelHandlerContext context) {
-        lookLater(context);
-    }
-
-    @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
+        if (message instanceof HttpRequest && !closesIdle && !isWanted.getAsBoolean()) {
+            forward(context);
+            context.fireChannelRead(message);
+            decodeAll(context.pipeline(), false);
+            if (!context.isRemoved()) {
+                context.pipeline().remove(this);
+            }
+            return;
+        }
         if (message instanceof HttpRequest) {
             forward(context);
+            lookLater(context);
         } else if (newest.isEmpty()) {
             context.fireChannelRead(message);
             return;
@@ -110,11 +137,15 @@ final class LastRequest extends ChannelInboundHandlerAdapter {
     }
 
     private void lookLater(ChannelHandlerContext context) {
-        context.executor().schedule(() -> look(context), PIPELINED_NANOS, TimeUnit.NANOSECONDS);
+        if (!isLookDue) {
+            isLookDue = true;
+            context.executor().schedule(() -> look(context), PIPELINED_NANOS, TimeUnit.NANOSECONDS);
+        }
     }
 
     private void look(ChannelHandlerContext context) {
-        if (!context.channel().isActive()) {
+        isLookDue = false;
+        if (!context.channel().isActive() || newest.isEmpty() && !closesIdle) {
             return;
         }
         long now = System.nanoTime();

@@ -11,13 +11,15 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
- * Keeps track of the open connections of an HTTP port, and ends them when the node stops.
+ * Keeps track of the open connections of an HTTP port, and ends them when clients should go to another node.
  *
  * <p>An HTTP/1 connection ends with the response to its next request ({@link LastRequest}), or after an idle time; HTTP/2 has GOAWAY. So
  * each client gets all its responses and learns that there will be no more. Thread-safe.
@@ -27,11 +29,17 @@ public final class OpenConnections {
     /** How long a connection has to be idle before it is closed, because a request may be on its way. */
     public static final long QUIET_MILLIS = 500;
 
+    /** A stale node keeps younger connections. If it is the last survivor, its clients come straight back. */
+    private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final AttributeKey<Long> OPENED_NANOS = AttributeKey.valueOf(OpenConnections.class, "opened");
+
     private final ChannelGroup open = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE);
+    private volatile boolean draining;
     private volatile boolean ending;
 
     /** Adds an accepted connection. */
     void add(Channel channel) {
+        channel.attr(OPENED_NANOS).set(System.nanoTime());
         open.add(channel);
     }
 
@@ -43,6 +51,43 @@ public final class OpenConnections {
     public void onReady(Channel channel) {
         if (ending) {
             end(channel, QUIET_MILLIS);
+        } else if (draining) {
+            release(channel, () -> true, QUIET_MILLIS);
+        }
+    }
+
+    /**
+     * Lets the clients of the calling event loop go, if their connections are some seconds old. No idle connection is
+     * closed, because a request may be on its way.
+     *
+     * @param isWanted whether the node still wants that
+     */
+    public void releaseOld(BooleanSupplier isWanted) {
+        long now = System.nanoTime();
+        for (Channel channel : open) {
+            if (!draining && channel.isRegistered() && channel.eventLoop().inEventLoop()
+                    && now - channel.attr(OPENED_NANOS).get() >= MIN_AGE_NANOS) {
+                release(channel, () -> draining || isWanted.getAsBoolean(), 0);
+            }
+        }
+    }
+
+    /** Lets all clients go as {@link #releaseOld} does, including those that connect later. */
+    public void drain() {
+        draining = true;
+        for (Channel channel : open) {
+            if (channel.isRegistered()) {
+                channel.eventLoop().execute(() -> release(channel, () -> true, 0));
+            }
+        }
+    }
+
+    private static void release(Channel channel, BooleanSupplier isWanted, long goAwayMillis) {
+        ChannelPipeline pipeline = channel.pipeline();
+        if (pipeline.get(Http2ConnectionHandler.class) != null) {
+            after(goAwayMillis, channel, () -> goAway(channel));
+        } else if (pipeline.get(FastPath.class) != null) {
+            LastRequest.install(pipeline, isWanted, false);
         }
     }
 
@@ -68,9 +113,13 @@ public final class OpenConnections {
     private static void end(Channel channel, long goAwayMillis) {
         ChannelPipeline pipeline = channel.pipeline();
         if (pipeline.get(Http2ConnectionHandler.class) != null) {
-            after(goAwayMillis, channel, () -> goAway(channel));
+            after(goAwayMillis, channel, () -> {
+                goAway(channel);
+                // The close waits until the open streams are answered.
+                after(QUIET_MILLIS, channel, channel::close);
+            });
         } else if (pipeline.get(FastPath.class) != null) {
-            LastRequest.install(pipeline);
+            LastRequest.install(pipeline, () -> true, true);
         } else {
             after(QUIET_MILLIS, channel, () -> closeUnused(channel));
         }
@@ -80,14 +129,13 @@ public final class OpenConnections {
         channel.eventLoop().schedule(step, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Sends GOAWAY, so that the client opens no more streams. The connection closes when the open ones are answered (RFC 9113 §6.8). */
+    /** Sends GOAWAY, so that the client opens no more streams. The open ones are still answered (RFC 9113 §6.8). */
     private static void goAway(Channel channel) {
         ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
         if (context != null && !((Http2ConnectionHandler) context.handler()).connection().goAwaySent()) {
             ((Http2ConnectionHandler) context.handler())
                     .goAway(context, Integer.MAX_VALUE, Http2Error.NO_ERROR.code(), Unpooled.EMPTY_BUFFER, context.newPromise());
             context.flush();
-            after(QUIET_MILLIS, channel, channel::close);
         }
     }
 

@@ -30,6 +30,8 @@ final class BatchRead {
     private final BatchResults results;
     private final ValueAllowance allowance;
     private final List<BatchItem> ofSources = new ArrayList<>(0);
+    /** Whether this node lacks one of the keys. */
+    private boolean hasMissed;
 
     private BatchRead(HttpExchange exchange, List<BatchItem> items) {
         this.exchange = exchange;
@@ -96,13 +98,14 @@ final class BatchRead {
                     return () -> onRead(item, entry);
                 },
                 (index, reason) -> results.refuse(items.get(index), 503, reason),
-                results::send);
+                this::send);
     }
 
     private void onRead(BatchItem item, @Nullable CacheEntry entry) {
         cache.httpReads().onRead(entry != null);
         String version = entry == null || item.conditions == ConditionalHeaders.NONE ? "" : entry.version();
         if (entry == null) {
+            hasMissed = true;
             results.set(item, 404, null);
         } else if (item.conditions.failsIfMatch(version)) {
             results.refuse(item, 412, NativeApi.preconditionDetail(entry));
@@ -110,6 +113,12 @@ final class BatchRead {
             results.set(item, 304, entry);
         } else if (admits(item, entry)) {
             results.set(item, 200, entry);
+        }
+    }
+
+    private void send() {
+        if (!hasMissed || !exchange.refuseIfLoading()) {
+            results.send();
         }
     }
 
@@ -127,7 +136,7 @@ final class BatchRead {
     /** Loads the keys of sources from this one on, and then sends the response. */
     private void load(int from) {
         if (from >= ofSources.size()) {
-            results.send();
+            send();
             return;
         } else if (exchange.isClosed()) {
             return;

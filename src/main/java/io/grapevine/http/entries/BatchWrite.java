@@ -50,6 +50,11 @@ final class BatchWrite {
         List<BatchItem> accepted = BatchApi.permitted(exchange, items, Permission.WRITE, results).stream()
                 .filter(this::accepts)
                 .toList();
+        if (exchange.isLoading()
+                && accepted.stream().anyMatch(item -> NativeApi.needsMissingEntry(cache, writeOf(item)))
+                && exchange.refuseIfLoading()) {
+            return;
+        }
         if (asked == null || asked.session() == null) {
             accepted.forEach(this::writeHere);
             submitToLeader();

@@ -5,6 +5,7 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.PlainJson;
+import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.config.Durations;
@@ -86,7 +87,9 @@ public final class NativeApi {
 
     private void answerRead(HttpExchange exchange, byte[] key, @Nullable CacheEntry entry) throws BadRequestException {
         if (entry == null) {
-            refuseMissing(exchange, key);
+            if (!exchange.refuseIfLoading()) {
+                refuseMissing(exchange, key);
+            }
             return;
         }
         ConditionalHeaders conditions = ConditionalHeaders.of(exchange.request().headers());
@@ -201,11 +204,24 @@ public final class NativeApi {
 
     private void write(HttpExchange exchange, KeyOwner owner, @Nullable ConsistencyHeaders asked, EntryWrite write,
             Consumer<WriteResult> answer) {
+        if (exchange.isLoading() && needsMissingEntry(cache, write) && exchange.refuseIfLoading()) {
+            return;
+        }
         if (asked == null) {
             exchange.write(owner, write, answer);
         } else {
             consistent.write(exchange, asked, owner, write, answer);
         }
+    }
+
+    /** Whether the result of a write depends on a merged entry that this node lacks. A plain put depends on none. */
+    static boolean needsMissingEntry(ByteKeyCache cache, EntryWrite write) {
+        boolean isPlainPut = write.kind == EntryWrite.Kind.PUT
+                && write.options.precondition() == Precondition.NONE
+                && write.options.ttlNanos() != WriteOptions.KEEP_TTL;
+        return !isPlainPut
+                && cache.owners().of(write.address) == KeyOwner.MERGED
+                && cache.peek(write.address, cache.nanos()) == null;
     }
 
     private void answerWrite(HttpExchange exchange, byte[] key, WriteResult result) {

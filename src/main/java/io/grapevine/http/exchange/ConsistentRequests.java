@@ -54,6 +54,9 @@ public final class ConsistentRequests {
     public void read(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, ReadAnswer answer) {
         run(exchange, asked, key, false, request -> {
             CacheEntry entry = asked.read() != null && request != null ? request.confirmed() : cache.get(key, cache.nanos());
+            if (asked.read() == Acks.MAJORITY) {
+                exchange.onConfirmed();
+            }
             return () -> exchange.runGuarded(() -> answer.send(entry));
         });
     }

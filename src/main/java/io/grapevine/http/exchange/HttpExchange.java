@@ -30,6 +30,7 @@ import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.ResponseBody;
 import io.grapevine.http.syntax.UntrustedContent;
 import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.node.Staleness;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -79,12 +80,17 @@ public final class HttpExchange {
     private boolean closing;
     /** Whether the response is complete, although some of its parts may still have to be sent. */
     private boolean isAnswered;
+    /** The node's state when the request arrived. It may have caught up by the time of the response. */
+    private Staleness staleness;
+    /** Whether the leader or a majority has confirmed the answer, so that the state of this node does not matter. */
+    private boolean isConfirmed;
 
     public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route) {
         this.loop = loop;
         this.request = request;
         this.route = route;
         this.begunNanos = loop.cache().nanos();
+        this.staleness = loop.service().cluster().staleness(begunNanos);
     }
 
     /** When the head of the request had arrived, or its wait for memory had ended, by the clock of the cache. */
@@ -378,6 +384,7 @@ public final class HttpExchange {
                 fail(failure);
             } else {
                 skipSync();
+                onConfirmed();
                 runGuarded(() -> then.accept(result));
             }
         });
@@ -412,6 +419,41 @@ public final class HttpExchange {
                 refuseWithReason(503, String.valueOf(failure.getMessage()));
             }
         })));
+    }
+
+    // ---- staleness
+
+    /** The leader of the strong keys or a majority of the members has confirmed the answer. */
+    void onConfirmed() {
+        isConfirmed = true;
+        staleness = Staleness.FRESH;
+    }
+
+    /** The answer comes from strong keys that this node has not loaded yet. */
+    void onStrongKeysLoading() {
+        staleness = Staleness.LOADING;
+    }
+
+    /** Whether a key that this node lacks may only not have been loaded yet. */
+    public boolean isLoading() {
+        return staleness == Staleness.LOADING;
+    }
+
+    /** For a request whose answer would rest on a missing key. Returns whether it has refused the request. */
+    public boolean refuseIfLoading() {
+        if (isLoading()) {
+            header(HttpHeaders.RETRY_AFTER, "1").refuse(503, Staleness.LOADING.reason()
+                    + ", so it cannot tell which keys are missing; nothing was changed; retry, or ask another node");
+        }
+        return isLoading();
+    }
+
+    private boolean isStale() {
+        if (isConfirmed || !route.usesLocalCopy()) {
+            return false;
+        }
+        Staleness current = loop.service().cluster().staleness();
+        return staleness.isStale() || (route.changes(method()) ? current.marksWrites() : current.isStale());
     }
 
     // ---- refusals, in the format of the API
@@ -541,6 +583,9 @@ public final class HttpExchange {
         // A client that expects 100 Continue and gets an error may or may not send its body, so the start of its next request is unknown.
         closing |= status >= 400 && !continued && request.headers().contains(HttpHeaders.EXPECT);
         response.setStatusCode(status).putHeader(HttpHeaders.DATE, loop.date());
+        if (isStale()) {
+            response.putHeader(ConsistencyHeaders.STALE, "true");
+        }
         if ((request.method() == HttpMethod.GET || isHead()) && !response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
             response.putHeader(HttpHeaders.CACHE_CONTROL, Freshness.NO_CACHE);
         }

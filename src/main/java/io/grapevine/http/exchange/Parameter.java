@@ -20,6 +20,7 @@ public enum Parameter {
     DELIMITER("delimiter"),
     DRY_RUN("dryRun", "false"),
     FORCE("force", "false", "true"),
+    FRESH("fresh", "false"),
     HOLDER("holder"),
     IGNORE("ignore"),
     LIMIT("limit"),

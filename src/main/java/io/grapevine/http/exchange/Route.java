@@ -21,6 +21,7 @@ import static io.grapevine.http.exchange.Parameter.DATABASE;
 import static io.grapevine.http.exchange.Parameter.DELIMITER;
 import static io.grapevine.http.exchange.Parameter.DRY_RUN;
 import static io.grapevine.http.exchange.Parameter.FORCE;
+import static io.grapevine.http.exchange.Parameter.FRESH;
 import static io.grapevine.http.exchange.Parameter.HOLDER;
 import static io.grapevine.http.exchange.Parameter.IGNORE;
 import static io.grapevine.http.exchange.Parameter.LIMIT;
@@ -127,7 +128,7 @@ public enum Route {
     CONSOLE(Part.CORE, "/console", Need.NOTHING, page().with(CONDITIONAL)),
     CONSOLE_FILE(Part.CORE, "/console/{file}", Need.NOTHING, page().with(CONDITIONAL)),
     LIVE(Part.CORE, "/health/live", Need.NOTHING, Subject.PROBE, page()),
-    READY(Part.CORE, "/health/ready", Need.NOTHING, Subject.PROBE, page(STRONG)),
+    READY(Part.CORE, "/health/ready", Need.NOTHING, Subject.PROBE, page(STRONG, FRESH)),
     METRICS(Part.CORE, "/metrics", Need.METRICS, Subject.PROBE, page()),
     CACHE(Part.DISPERSE, "/cache/{key}", Need.KEY, Subject.ENTRY,
             get().with(RETURNS_VALUE), put().with(BODY), delete()),
@@ -313,6 +314,12 @@ public enum Route {
     /** Whether it reads and writes what clients keep here, one key at a time. */
     boolean isForData() {
         return subject == Subject.ENTRY || subject == Subject.DATA;
+    }
+
+    /** Whether it answers from this node's own copy of the data, so that a stale node marks its responses. */
+    boolean usesLocalCopy() {
+        boolean isForKeys = isForData() || subject == Subject.KEYS;
+        return isForKeys && part != Part.STRONG || part == Part.REDIS || this == CHANGES;
     }
 
     /** Whether its path names an entry that the request reads or writes. */

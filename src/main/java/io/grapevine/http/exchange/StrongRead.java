@@ -75,14 +75,20 @@ public final class StrongRead {
         boolean isPassed = barrier.isPassed();
         barrier = null;
         if (isPassed) {
-            end(this::readHere);
+            end(() -> {
+                confirmKey();
+                readHere();
+            });
         } else if (key != null && cache.owners().leader().hasLeader()) {
             isAtLeader = true;
             cache.router().readAtLeader(key, executor).whenComplete((result, failure) -> {
                 // After a failure, the next check tries again or finds that the leader is gone.
                 isAtLeader = false;
                 if (failure == null) {
-                    end(() -> answer.send(result.entry()));
+                    end(() -> {
+                        confirmKey();
+                        answer.send(result.entry());
+                    });
                 }
             });
         }
@@ -96,6 +102,9 @@ public final class StrongRead {
         if (exchange.isClosed() || acceptsLag || !cache.owners().leader().hasLeader()) {
             end(() -> {
                 exchange.header(ConsistencyHeaders.STALE, "true");
+                if (exchange.loop().service().cluster().isLoading()) {
+                    exchange.onStrongKeysLoading();
+                }
                 readHere();
             });
         } else if (cache.nanos() - exchange.begunNanos() > TimeUnit.SECONDS.toNanos(LEADER_SECONDS)) {
@@ -106,6 +115,13 @@ public final class StrongRead {
                 beginBarrier();
             }
             checkAfter(POLL_MILLIS);
+        }
+    }
+
+    /** A scan may also meet merged keys, of which the leader knows nothing. */
+    private void confirmKey() {
+        if (key != null) {
+            exchange.onConfirmed();
         }
     }
 

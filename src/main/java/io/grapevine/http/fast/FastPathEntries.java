@@ -14,6 +14,7 @@ import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
+import io.grapevine.node.Staleness;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.MultiMap;
@@ -97,19 +98,22 @@ public final class FastPathEntries {
 
     private boolean answerGet(byte[] key) {
         long nanos = nanos();
+        Staleness staleness = loop.service().cluster().staleness(nanos);
         KeyOwner owner = cache.owners().of(key);
         if (owner == KeyOwner.SOURCE) {
             SourceServers sources = Objects.requireNonNull(cache.owners().sources());
-            return answerCopy(key, sources.cached(ByteKeyCache.keyOf(key), MAX_COPIED_BYTES), nanos);
+            return answerCopy(key, sources.cached(ByteKeyCache.keyOf(key), MAX_COPIED_BYTES), staleness, nanos);
         } else if (owner == KeyOwner.STRONG) {
             // The read has to wait for the leader.
             return false;
         }
         CacheEntry entry = cache.getMerged(key, nanos);
-        if (entry == null) {
+        if (entry == null && staleness == Staleness.LOADING) {
+            return false;
+        } else if (entry == null) {
             byte[] problem = NotFoundBody.bytes(key);
-            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).noCache().contentType(MediaType.PROBLEM).contentLength(problem.length)
-                    .end(problem, 0, problem.length);
+            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).staleIf(staleness.isStale()).noCache()
+                    .contentType(MediaType.PROBLEM).contentLength(problem.length).end(problem, 0, problem.length);
             countRead(false, nanos);
             return true;
         }
@@ -119,13 +123,14 @@ public final class FastPathEntries {
             return false;
         }
         encoder.begin(OK).etag(entry).cacheControl(entry).ttl(entry).untrusted().date(loop.date())
+                .staleIf(staleness.isStale())
                 .contentType(loop.mediaTypes().of(entry).header()).contentLength(length).end(entry);
         countRead(true, nanos);
         return true;
     }
 
     /** @param copy null if the node has none, or a long one */
-    private boolean answerCopy(byte[] key, @Nullable SourceValue copy, long nanos) {
+    private boolean answerCopy(byte[] key, @Nullable SourceValue copy, Staleness staleness, long nanos) {
         if (copy == null) {
             return false;
         }
@@ -134,7 +139,7 @@ public final class FastPathEntries {
         if (problem == null && copy.etag() != null) {
             encoder.etag(copy.etag());
         }
-        encoder.noCache().cacheHit().untrusted().date(loop.date());
+        encoder.noCache().cacheHit().untrusted().date(loop.date()).staleIf(staleness.isStale());
         if (problem == null) {
             encoder.contentType(loop.mediaTypes().headerOf(copy)).contentLength(copy.length()).end(copy);
         } else {
@@ -176,7 +181,8 @@ public final class FastPathEntries {
 
     /** The entry with room for a value of this length; null if the write is not a plain one of this node, or is refused. */
     private byte @Nullable [] pack(byte[] key, WriteOptions options, int length) {
-        boolean isPlain = length <= cache.maxValueBytes() && cache.owners().allowsBatchedWrite(key);
+        boolean isPlain = length <= cache.maxValueBytes() && cache.owners().allowsBatchedWrite(key)
+                && (options.ttlNanos() != WriteOptions.KEEP_TTL || loop.service().cluster().staleness() != Staleness.LOADING);
         return isPlain ? ByteKeyCache.pack(key, 0, key.length, options.contentType(), length) : null;
     }
 

@@ -207,7 +207,7 @@ final class PlainRequests {
             long nanos = loop.loop().cache().nanos() + loop.loop().cache().writeDelayNanos();
             for (FastPathPut put = puts.poll(); put != null; put = puts.poll()) {
                 if (put.isDone()) {
-                    responses.add(loop.entries().answer(put, nanos));
+                    responses.addWrite(loop.entries().answer(put, nanos));
                     long slowNanos = loop.entries().takeSlowNanos();
                     if (slowNanos >= 0) {
                         loop.loop().watch().onSlow(channel, HttpMethod.PUT, put.key(), slowNanos);

@@ -33,6 +33,7 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
     private int unseen;
     /** How many looks in a row have found nothing. */
     private int misses;
+    private boolean decodesAll;
 
     private RequestDecoder(Http1ServerConfig config) {
         super(config);
@@ -51,15 +52,15 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
         fastPath = quick;
     }
 
-    /** Decodes every request from now on. */
-    public void decodeAll() {
-        fastPath = null;
+    /** Sets whether every request is decoded, also one that repeats an earlier head. */
+    public void decodeAll(boolean all) {
+        decodesAll = all;
     }
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) throws Exception {
         boolean begins = isBetweenRequests;
-        PlainRequests quick = fastPath;
+        PlainRequests quick = decodesAll ? null : fastPath;
         if (begins && quick != null && unseen == 0 && (get != null || put != null) && answerRepeated(quick, in)) {
             return;
         }

@@ -3,6 +3,8 @@ package io.grapevine.http.fast;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +18,35 @@ final class ResponseBuffer {
     /** If so many are held back, no more requests are read. A client that waits for answers has not sent so many. */
     private static final int MAX_HELD_BYTES = 8_192;
 
+    /** The empty line that ends a head, and the line break before it. */
+    private static final int END_OF_HEAD_BYTES = 4;
+
     private final ChannelHandlerContext below;
+    private final BooleanSupplier marksWrites;
+    /** Where the last header of each response to a write ends in {@link #bytes}. */
+    private int[] writeEnds = {};
+    private int writeCount;
     private @Nullable ByteBuf bytes;
     /** How many calls of {@link #hold} await their {@link #release}. */
     private int holdCount;
     private boolean isPaused;
 
-    /** @param below the context that writes encoded bytes */
-    ResponseBuffer(ChannelHandlerContext below) {
+    /**
+     * @param below the context that writes encoded bytes
+     * @param marksWrites whether responses to writes are marked as stale. That is known only when they leave
+     */
+    ResponseBuffer(ChannelHandlerContext below, BooleanSupplier marksWrites) {
         this.below = below;
+        this.marksWrites = marksWrites;
+    }
+
+    /** Adds the response to a write, which has no body. */
+    void addWrite(ResponseEncoder answer) {
+        if (writeCount == writeEnds.length) {
+            writeEnds = Arrays.copyOf(writeEnds, 2 * writeCount + 1);
+        }
+        writeEnds[writeCount++] = (bytes == null ? 0 : bytes.writerIndex()) + answer.length() - END_OF_HEAD_BYTES;
+        add(answer);
     }
 
     void add(ResponseEncoder answer) {
@@ -85,7 +107,22 @@ final class ResponseBuffer {
         ByteBuf all = bytes;
         if (all != null) {
             bytes = null;
-            below.writeAndFlush(all);
+            int writes = writeCount;
+            writeCount = 0;
+            below.writeAndFlush(writes > 0 && marksWrites.getAsBoolean() ? markedStale(all, writes) : all);
+        }
+    }
+
+    /** Returns a copy with one more header in each response to a write, and releases the original. */
+    private ByteBuf markedStale(ByteBuf all, int writes) {
+        try {
+            ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + writes * ResponseEncoder.STALE.length);
+            for (int i = 0; i < writes; i++) {
+                marked.writeBytes(all, writeEnds[i] - all.readerIndex()).writeBytes(ResponseEncoder.STALE);
+            }
+            return marked.writeBytes(all);
+        } finally {
+            all.release();
         }
     }
 
@@ -94,6 +131,7 @@ final class ResponseBuffer {
         ByteBuf unsent = bytes;
         if (unsent != null) {
             bytes = null;
+            writeCount = 0;
             unsent.release();
         }
     }

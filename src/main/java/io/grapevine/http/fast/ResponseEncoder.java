@@ -4,6 +4,7 @@ import com.google.common.primitives.Bytes;
 import io.grapevine.base.Origin;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.SourceServers.SourceValue;
+import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.syntax.Decimal;
 import io.grapevine.http.syntax.Etags;
 import io.grapevine.http.syntax.Freshness;
@@ -28,6 +29,7 @@ final class ResponseEncoder {
     private static final byte[] CACHE_HIT = ascii("\r\n" + Freshness.CACHE_STATUS + ": " + Freshness.CACHE_HIT);
     private static final byte[] VARY_ORIGIN = ascii("\r\nvary: origin");
     private static final byte[] TTL = ascii("\r\n" + Ttls.HEADER + ": ");
+    static final byte[] STALE = ascii("\r\n" + ConsistencyHeaders.STALE + ": true");
     private static final byte[] DATE = ascii("\r\ndate: ");
     private static final byte[] CONTENT_TYPE = ascii("\r\ncontent-type: ");
     private static final byte[] CONTENT_LENGTH = ascii("\r\ncontent-length: ");
@@ -120,6 +122,10 @@ final class ResponseEncoder {
 
     ResponseEncoder date(AsciiString date) {
         return add(DATE, 0, DATE.length).add(date);
+    }
+
+    ResponseEncoder staleIf(boolean isStale) {
+        return isStale ? add(STALE, 0, STALE.length) : this;
     }
 
     ResponseEncoder contentType(AsciiString type) {

@@ -63,7 +63,7 @@ final class ChangeFeed {
     private final List<FeedReader> changed = new ArrayList<>();
     private final ChangeLog log;
     private final Backlog.Budget backlogs = new Backlog.Budget();
-    private final LeaderWatch leader;
+    private final StalenessWatch staleness;
     /** The number of the change that is sent next. */
     private long next;
     /** Parts of lists that wait for their turn. */
@@ -78,7 +78,7 @@ final class ChangeFeed {
         this.changes = loop.cache().changes();
         this.open = open;
         this.log = changes.follow(onChange);
-        this.leader = new LeaderWatch(loop.cache().owners().leader(), log);
+        this.staleness = new StalenessWatch(loop.service().cluster(), loop.cache().owners().leader(), log);
         this.next = log.end();
         open.add(onEnd);
     }
@@ -115,6 +115,8 @@ final class ChangeFeed {
         }
         readers.add(reader);
         index.add(reader.prefix(), reader);
+        staleness.check();
+        reader.greet(staleness, seen < 0 || after == null && wantsList ? null : log.id(seen));
         if (after == null && wantsList) {
             reader.beginAnew("the client gave no id to resume from");
         } else if (seen < 0) {
@@ -124,8 +126,6 @@ final class ChangeFeed {
         } else {
             reader.begin(seen);
         }
-        leader.check();
-        reader.reportStaleness(leader);
     }
 
     void remove(FeedReader reader) {
@@ -142,7 +142,7 @@ final class ChangeFeed {
     private void endIfUnused() {
         if (readers.isEmpty() && !isOver) {
             isOver = true;
-            leader.close();
+            staleness.close();
             changes.unfollow(onChange);
             open.remove(onEnd);
         }
@@ -257,9 +257,9 @@ final class ChangeFeed {
 
     /** Called once a second. */
     void onSecond(@Nullable AccessGuard guard) {
-        leader.check();
+        staleness.check();
         for (FeedReader reader : List.copyOf(readers)) {
-            reader.reportStaleness(leader);
+            reader.reportStaleness(staleness);
             reader.onSecond();
             if (guard != null) {
                 guard.checkAgain(reader.exchange(), rights -> ChangesApi.mayFollow(rights, reader.prefix(), reader.hasValues()),

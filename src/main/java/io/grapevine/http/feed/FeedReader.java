@@ -20,7 +20,7 @@ final class FeedReader {
     static final int MAX_UNSENT_BYTES = 64 << 10;
     /** How many changes are looked at before others have their turn. */
     private static final int SLICE = 4_096;
-    private static final int HEARTBEAT_SECONDS = 15;
+    private static final int HEARTBEAT_SECONDS = 2;
 
     private final ChangeFeed feed;
     private final HttpExchange exchange;
@@ -41,7 +41,7 @@ final class FeedReader {
     private @Nullable FeedList list;
     /** Whether the list continues when the client has taken more. */
     private boolean isListWaiting;
-    /** Whether the client was last told that it may lack changes of strong keys. */
+    /** Whether the client was last told that it may lack changes. */
     private boolean isStale;
     private boolean isClosed;
 
@@ -66,15 +66,32 @@ final class FeedReader {
         return form.hasValues();
     }
 
-    /** Sends the first bytes at once, so that the client knows that it is connected. */
+    /**
+     * Sends what comes before all else: the settings of the format, and that the node is stale, if it is.
+     *
+     * @param id where the client would continue; null if it has to begin anew
+     */
+    void greet(StalenessWatch watch, @Nullable String id) {
+        Buffer first = Buffer.buffer(form.greeting());
+        String reason = watch.staleReason(prefix);
+        if (reason != null) {
+            isStale = true;
+            first.appendBytes(form.message(id, ChangeJson.notice(id, "stale", reason)));
+        }
+        if (first.length() > 0) {
+            send(first);
+        }
+    }
+
+    /** Sends a heartbeat at once, so that the client knows that it is connected. */
     void begin(long seen) {
-        send(Buffer.buffer(form.greeting()).appendBytes(form.heartbeat(feed.log().id(seen))));
+        send(Buffer.buffer(form.heartbeat(feed.log().id(seen))));
         continueAt(seen + 1);
     }
 
     /** Tells the client that it does not know everything, and sends the changes from now on. */
     void beginAnew(String reason) {
-        send(Buffer.buffer(form.greeting()).appendBytes(reset(reason)));
+        send(Buffer.buffer(reset(reason)));
         if (wantsList) {
             list = new FeedList(exchange.loop().cache(), prefix, form.hasValues());
             feed.queue(this::sendList);
@@ -276,16 +293,16 @@ final class FeedReader {
         }
     }
 
-    /** Tells the client when changes of strong keys may be missing, and when it has them all again. */
-    void reportStaleness(LeaderWatch leader) {
-        boolean hasChanged = isStale ? leader.isFreshBefore(nextNumber()) : leader.isStale(prefix);
-        if (hasChanged && !isFull()) {
+    /** Tells the client when changes may be missing, and when it has them all again. */
+    void reportStaleness(StalenessWatch watch) {
+        String reason = !isStale
+                ? watch.staleReason(prefix)
+                : list == null && watch.isFreshBefore(nextNumber(), prefix) ? "this node has caught up" : null;
+        if (reason != null && !isFull()) {
             isStale = !isStale;
             flush();
             String id = list == null ? lastSentId() : null;
-            send(Buffer.buffer(form.message(id, isStale
-                    ? ChangeJson.notice(id, "stale", "this node has no leader of the strong keys, and may lack changes")
-                    : ChangeJson.notice(id, "fresh", "this node has caught up with the leader of the strong keys"))));
+            send(Buffer.buffer(form.message(id, ChangeJson.notice(id, isStale ? "stale" : "fresh", reason))));
         }
     }
 

@@ -13,6 +13,7 @@ import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.node.Readiness;
+import io.grapevine.node.Staleness;
 import io.netty.util.AsciiString;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +87,12 @@ public final class AdminRoutes {
         // A parameter and not a path, so that the same probe works on a release that does not know it.
         boolean needsLeader = exchange.query().isTrue("strong");
         String failure = needsLeader ? routes.leaderProbeFailure() : null;
-        Readiness readiness = cluster.readiness();
+        boolean needsFresh = exchange.query().isTrue("fresh");
+        Readiness readiness = cluster.isDraining() ? new Readiness(false, "leaving") : cluster.readiness();
+        Staleness staleness = cluster.staleness();
+        if (failure == null && needsFresh && staleness.isStale()) {
+            failure = "stale: " + staleness.reason();
+        }
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store");
         if (readiness.ready() && failure == null) {
             exchange.answer(200, MediaType.JSON,

@@ -115,7 +115,7 @@ abstract class NodeCommand implements Callable<Integer> {
 
     final void warnIfStale(Answer answer) {
         if (answer.header("Grapevine-Stale").equals("true")) {
-            say(answer.node() + " has no leader of the strong keys, so its answer may be out of date");
+            say(answer.node() + " is out of touch with the other nodes or their leader, so its answer may be out of date");
         }
     }
 

@@ -1,6 +1,7 @@
 package io.grapevine.tools.commands;
 
 import io.grapevine.app.ConfigFile;
+import io.grapevine.app.DrainTime;
 import io.grapevine.app.warmup.WarmUp;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.tools.cli.CommandContext;
@@ -49,7 +50,8 @@ public final class Commands {
     public int execute(String... args) {
         LogFormat form = LogFormat.of(context.environment());
         List<Path> files = args.length > 1 && args[0].equals(RunCommand.NAME) ? files(args) : List.of();
-        if (form != null && WarmUp.limitNanos(context.environment()).isPresent() && !files.isEmpty()) {
+        if (form != null && WarmUp.limitNanos(context.environment()).isPresent()
+                && DrainTime.nanos(context.environment()).isPresent() && !files.isEmpty()) {
             // Picocli would take a seventh of the time in which a node starts to find out the same.
             try {
                 ConfigReader sized = RunCommand.readerFor(files, reader);

@@ -1,5 +1,6 @@
 package io.grapevine.tools.commands;
 
+import io.grapevine.app.DrainTime;
 import io.grapevine.app.ProcessOutput;
 import io.grapevine.app.RunningNode;
 import io.grapevine.app.warmup.WarmUp;
@@ -48,7 +49,8 @@ public final class Main {
 
     static Commands commandLine() {
         return new Commands(
-                (config, file) -> RunningNode.start(config, file, WarmUp.limitNanos(System.getenv()).orElse(0)),
+                (config, file) -> RunningNode.start(config, file, WarmUp.limitNanos(System.getenv()).orElse(0),
+                        DrainTime.nanos(System.getenv()).orElse(0)),
                 ConfigReader.ofProcess(),
                 CommandContext.ofProcess(),
                 new PrintWriter(System.out, true, Charset.defaultCharset()),

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** The nodes of this process. They start one after the other and leave together. */
 public final class NodeGroup {
 
-    /** How long all nodes together may take to leave. Service managers often allow 30 s. */
+    /** How long all nodes together may take to leave, after their drain. Service managers often allow 30 s. */
     private static final long MAX_LEAVE_SECONDS = 20;
 
     /** How long {@link #leave} waits for a node that is just starting. */
@@ -111,9 +111,10 @@ public final class NodeGroup {
             thread.start();
             leaving.add(done);
         }
+        long drainNanos = nodes.stream().mapToLong(RunningNode::drainNanos).max().orElse(0);
         try {
             CompletableFuture.allOf(leaving.toArray(CompletableFuture<?>[]::new))
-                    .get(MAX_LEAVE_SECONDS, TimeUnit.SECONDS);
+                    .get(drainNanos + TimeUnit.SECONDS.toNanos(MAX_LEAVE_SECONDS), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.atError().addKeyValue(LogContext.EVENT, "leave-failed").setCause(e).log("a node could not leave its cluster properly");
             allLeft = false;

@@ -1,6 +1,7 @@
 package io.grapevine.tools.commands;
 
 import io.grapevine.app.ConfigFile;
+import io.grapevine.app.DrainTime;
 import io.grapevine.app.ExitCodes;
 import io.grapevine.app.MemoryLimit;
 import io.grapevine.app.NativeTransport;
@@ -78,6 +79,9 @@ final class RunCommand extends Subcommand {
         }
         if (WarmUp.limitNanos(environment).isEmpty()) {
             return refuseVariable(WarmUp.VARIABLE, WarmUp.ALLOWED);
+        }
+        if (DrainTime.nanos(environment).isEmpty()) {
+            return refuseVariable(DrainTime.VARIABLE, DrainTime.ALLOWED);
         }
         if (check) {
             return check();

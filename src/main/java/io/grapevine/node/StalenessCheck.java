@@ -1,0 +1,129 @@
+package io.grapevine.node;
+
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.membership.Membership;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberState;
+import io.grapevine.replication.PeerContact;
+import io.grapevine.replication.Replication;
+import io.grapevine.replication.Resync;
+
+/**
+ * Decides a node's {@link Staleness}. It sends nothing, and changes nothing that other nodes can see.
+ *
+ * <p>A node is isolated if it is in {@linkplain PeerContact contact} with no majority of the members, or if no peer at
+ * all has sent it anything while a probe timed out. The second rule finds a cut within 1.5 s by default, also if the
+ * node does not write. Afterwards, and after a pause, the node is stale until its {@link Resync} is complete.
+ *
+ * <p>For callers that hold the node's lock, except for {@link #giveUpCount}.
+ */
+public final class StalenessCheck {
+
+    /** Shorter silences never count, however short the probe interval is: writes wait 1 s for a silent peer. */
+    private static final long MIN_SILENCE_NANOS = 1_500_000_000L;
+    /** The members are counted again after this time, and at once if they have changed. */
+    private static final long RECOUNT_NANOS = 100_000_000L;
+
+    private final Membership membership;
+    private final Replication replication;
+    private final PeerContact contact;
+    private final Resync resync;
+    private final Lifecycle lifecycle;
+    private final ClusterMembers members;
+
+    /** When the peers count as silent, unless one is heard before. */
+    private long silentNanos = Deadlines.NEVER;
+
+    private long recountNanos;
+    private boolean haveMembersChanged = true;
+    private int countedGiveUps;
+    private boolean lacksMajority;
+    private boolean hasGivenUpOnAll;
+    private boolean isReady;
+
+    StalenessCheck(NodeParts parts, Lifecycle lifecycle, ClusterMembers members) {
+        this.membership = parts.membership;
+        this.replication = parts.replication;
+        this.contact = replication.contact();
+        this.resync = replication.resync();
+        this.lifecycle = lifecycle;
+        this.members = members;
+    }
+
+    /** A datagram of another member has arrived. To be called before its messages are handled. */
+    void onHeard(Now now) {
+        if (Deadlines.isDue(now.nanos(), silentNanos())) {
+            resync.require();
+        }
+        long earliest = Deadlines.after(now.nanos(), MIN_SILENCE_NANOS);
+        long timeout = membership.nextProbeTimeoutNanos();
+        silentNanos = timeout == Deadlines.NEVER ? earliest : Deadlines.later(earliest, timeout);
+    }
+
+    /** A member has joined, changed its state or was forgotten, or this node has connected or disconnected. */
+    void onMembersChanged() {
+        haveMembersChanged = true;
+        if (contact.peerCount() == 0) {
+            silentNanos = Deadlines.NEVER;
+        }
+    }
+
+    /** To be called several times a second, so that no isolation goes unnoticed. Most calls take constant time. */
+    public Staleness judge(Now now) {
+        if (haveMembersChanged || giveUpCount() != countedGiveUps || now.nanos() - recountNanos >= 0) {
+            recount(now);
+        }
+        if (lifecycle.isLoadingFirstEntries(now)) {
+            return Staleness.LOADING;
+        } else if (lacksMajority || Deadlines.isDue(now.nanos(), silentNanos())) {
+            return Staleness.ISOLATED;
+        } else if (resync.isNeeded() && contact.peerCount() > 0
+                || membership.connected() && replication.readiness().needsExchange()) {
+            return Staleness.CATCHING_UP;
+        }
+        return hasGivenUpOnAll ? Staleness.UNREPLICATED : Staleness.FRESH;
+    }
+
+    private void recount(Now now) {
+        haveMembersChanged = false;
+        countedGiveUps = giveUpCount();
+        recountNanos = now.nanos() + RECOUNT_NANOS;
+        int reached = 1 + contact.reachedCount(now, this::isSuspect);
+        // The number of records is an upper bound that needs no sorting.
+        lacksMajority = 2 * reached <= 1 + membership.recordCount() && 2 * reached <= members.count();
+        if (lacksMajority) {
+            resync.require();
+        } else {
+            resync.judge();
+        }
+        hasGivenUpOnAll = contact.hasGivenUpOnAll();
+        isReady = lifecycle.readiness(now).ready();
+    }
+
+    private boolean isSuspect(Origin origin) {
+        MemberRecord peer = membership.peer(origin);
+        return peer == null || peer.state() == MemberState.SUSPECT;
+    }
+
+    /** When the node turns stale, unless it hears from a peer before; {@code NEVER} if it has no peer. */
+    public long silentNanos() {
+        return contact.peerCount() == 0 ? Deadlines.NEVER : silentNanos;
+    }
+
+    /** Whether the node was unready when the members were last counted. */
+    public boolean isUnready() {
+        return !isReady;
+    }
+
+    /** Whether this node knows of another one, to which its clients could go. */
+    public boolean knowsOtherNodes() {
+        return membership.recordCount() > 0;
+    }
+
+    /** As {@link PeerContact#giveUpCount}. */
+    public int giveUpCount() {
+        return contact.giveUpCount();
+    }
+}

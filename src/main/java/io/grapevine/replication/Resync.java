@@ -1,0 +1,84 @@
+package io.grapevine.replication;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Finds out when a node that was paused or isolated has the writes that it missed. It only observes gossip and
+ * anti-entropy, and starts neither.
+ *
+ * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write. So a
+ * comparison counts only if the peer has reported the same member table before. Where writes wait for the peers, the
+ * node needs a comparison with each ready peer of its region. In a larger region, any ready peer is enough.
+ */
+public final class Resync {
+
+    private final ReplicationSettings settings;
+    private final Regions regions;
+    /** When each peer first reported the same member table as this node's. */
+    private final Map<Origin, Long> agreedNanos = new TreeMap<>();
+
+    private final Set<Origin> compared = new TreeSet<>();
+    private boolean isNeeded;
+
+    Resync(ReplicationSettings settings, Regions regions) {
+        this.settings = settings;
+        this.regions = regions;
+    }
+
+    /** The peers may have acknowledged writes without this node until now. Earlier comparisons do not count. */
+    public void require() {
+        isNeeded = true;
+        agreedNanos.clear();
+        compared.clear();
+    }
+
+    void onGossip(Now now, PeerState peer, boolean hasSameMembers, boolean hasSameDigest) {
+        if (isNeeded && (hasSameMembers || !isDirect())) {
+            agreedNanos.putIfAbsent(peer.origin, now.nanos());
+            if (hasSameDigest) {
+                compared.add(peer.origin);
+            }
+        }
+    }
+
+    void onExchangeDone(PeerState peer) {
+        Long agreed = agreedNanos.get(peer.origin);
+        if (agreed != null && peer.exchangedNanos - agreed >= 0) {
+            compared.add(peer.origin);
+        }
+    }
+
+    /** Ends the resync if the comparisons are complete. Takes time in proportion to the number of peers. */
+    public void judge() {
+        if (!isNeeded) {
+            return;
+        }
+        int done = 0;
+        int missing = 0;
+        for (PeerSummary peer : regions.near()) {
+            if (peer.ready && compared.contains(peer.origin)) {
+                done++;
+            } else if (peer.ready && !RequiredExchanges.isGivenUp(peer)) {
+                missing++;
+            }
+        }
+        if (missing == 0 || done > 0 && !isDirect()) {
+            isNeeded = false;
+            agreedNanos.clear();
+            compared.clear();
+        }
+    }
+
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    private boolean isDirect() {
+        return settings.direct(regions.nearCount() + 1);
+    }
+}

@@ -1,0 +1,251 @@
+package io.grapevine.app;
+
+import static io.grapevine.testkit.Patience.soon;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.config.ConfigException;
+import io.grapevine.config.ConfigReader;
+import io.grapevine.node.Node;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.FeedClient;
+import io.grapevine.testkit.NodeClient;
+import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What HTTP clients see of a node that is stale, loading or draining. Each node has threads of its own. */
+@Slow
+final class StaleNodeTest {
+
+    private static final String STALE = "\r\ngrapevine-stale: true\r\n";
+    private static final String CLOSE = "\r\nconnection: close\r\n";
+    private static final String TOUCH = "POST /v1/touch/none?ttl=1m&values=true";
+    private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
+
+    private final List<StandaloneNode> nodes = new ArrayList<>();
+    private final CompletableFuture<Boolean> thaw = new CompletableFuture<>();
+
+    /** One HTTP/1.1 connection. */
+    private final class Connection implements AutoCloseable {
+
+        private final Socket socket = new Socket("127.0.0.1", node(0).http().port());
+
+        Connection() throws IOException {
+            socket.setSoTimeout(Patience.MILLIS);
+        }
+
+        Connection send(String line, String body, String... headers) throws IOException {
+            String head = line + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n";
+            String request = head + String.join("\r\n", headers) + (headers.length == 0 ? "" : "\r\n") + "\r\n" + body;
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            return this;
+        }
+
+        /** The next response, in lower case. */
+        String response() throws IOException {
+            InputStream in = socket.getInputStream();
+            StringBuilder text = new StringBuilder();
+            while (text.indexOf("\r\n\r\n") < 0) {
+                int next = in.read();
+                assertThat(next).as("after " + text).isNotNegative();
+                text.append(Character.toLowerCase((char) next));
+            }
+            Matcher length = LENGTH.matcher(text.toString());
+            byte[] body = in.readNBytes(length.find() ? Integer.parseInt(length.group(1)) : 0);
+            return text + new String(body, StandardCharsets.UTF_8).toLowerCase(Locale.ROOT);
+        }
+
+        String call(String line) throws IOException {
+            return send(line, "").response();
+        }
+
+        @Override
+        public void close() throws IOException {
+            socket.close();
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        thaw.complete(true);
+        nodes.stream().map(node -> node.kill().toCompletableFuture()).toList().forEach(CompletableFuture::join);
+    }
+
+    private void start(int size) throws ConfigException {
+        List<Integer> ports = Ports.free(size);
+        for (int i = 0; i < size; i++) {
+            ConfigText config = new ConfigText("node-" + i)
+                    .gossipPort(ports.get(i))
+                    .seeds(ports)
+                    .maxBytes(16 << 20);
+            nodes.add(StandaloneNode.start(
+                    ConfigReader.ofProcess().parse("test", config.root().toString())));
+        }
+        for (int i = 0; i < size; i++) {
+            NodeClient client = http(i);
+            soon().until(() -> client.aliveCount() == size && isFresh(client));
+        }
+    }
+
+    private GrapevineNode node(int index) {
+        return nodes.get(index).node();
+    }
+
+    private NodeClient http(int index) {
+        return new NodeClient("http://127.0.0.1:" + node(index).http().port(), Patience.MILLIS);
+    }
+
+    private static boolean isFresh(NodeClient client) {
+        return client.must("GET", "/health/ready?fresh=true", new byte[0]).statusCode() == 200;
+    }
+
+    /** Makes a node stand still until {@link #thaw}, by holding its lock. Its reads need no lock, and go on. */
+    private void freeze(int index) {
+        CompletableFuture<Boolean> frozen = new CompletableFuture<>();
+        new Thread(() -> node(index).driver().run((node, now) -> {
+                    frozen.complete(true);
+                    thaw.join();
+                }))
+                .start();
+        frozen.join();
+    }
+
+    private String call(String line, String body, String... headers) throws IOException {
+        try (Connection connection = new Connection()) {
+            return connection.send(line, body, headers).response();
+        }
+    }
+
+    private static void awaitKind(FeedClient feed, String kind) {
+        String found;
+        do {
+            found = requireNonNull(feed.next()).path("kind").asText();
+        } while (!found.equals(kind));
+    }
+
+    @Test
+    void aNodeWhosePeersAreSilentMarksItsAnswersAndLetsItsClientsGo() throws Exception {
+        start(3);
+        try (Connection touches = new Connection();
+                Connection writes = new Connection();
+                FeedClient feed = FeedClient.ofLines(node(0).http().port(), "prefix=")) {
+            soon().until(() -> !call("PUT /v1/entries/a", "v").contains(STALE));
+            freeze(1);
+            freeze(2);
+            // These arrive before the node has noticed anything.
+            touches.send(TOUCH, "");
+            writes.send("PUT /v1/entries/a", "w").send("PUT /v1/entries/b", "w");
+            assertThat(touches.response()).startsWith("http/1.1 404").contains(STALE);
+            assertThat(writes.response()).startsWith("http/1.1 204").contains(STALE);
+            assertThat(writes.response()).startsWith("http/1.1 201").contains(STALE);
+
+            awaitKind(feed, "stale");
+            assertThat(call("GET /v1/entries/a", "")).contains(STALE).endsWith("\r\n\r\nw");
+            for (String path : List.of("/v1/entries/none", "/v1/entries?prefix=a", "/cache/a")) {
+                assertThat(call("GET " + path, "")).as(path).contains(STALE);
+            }
+            assertThat(http(0).ready()).isEqualTo(200);
+            assertThat(call("GET /health/ready?fresh=true", ""))
+                    .startsWith("http/1.1 503")
+                    .contains("isolated one");
+            try (FeedClient late = FeedClient.ofLines(node(0).http().port(), "prefix=&list=true")) {
+                assertThat(late.line()).contains("\"stale\"");
+            }
+            soon().until(() -> writes.call("GET /v1/entries/a").contains(CLOSE));
+
+            thaw.complete(true);
+            awaitKind(feed, "fresh");
+            soon().until(() -> !call(TOUCH, "").contains(STALE));
+        }
+    }
+
+    @Test
+    void aNodeThatStandsStillMarksEachReadThatLacksAnAcknowledgedWrite() throws Exception {
+        start(2);
+        soon().until(() -> http(1).put("session", "ada") < 300 && "ada".equals(http(0).get("session")));
+        soon().until(() -> isFresh(http(0)) && !call(TOUCH, "").contains(STALE));
+        try (Connection reads = new Connection();
+                Connection touches = new Connection()) {
+            freeze(0);
+            long frozenNanos = System.nanoTime();
+            assertThat(http(1).remove("session")).isEqualTo(204);
+            // On a busy machine, the write may have given up on this node before.
+            soon().until(() -> System.nanoTime() - frozenNanos > Node.PAUSE_NANOS);
+            reads.send("GET /v1/entries/session", "");
+            touches.send("POST /v1/touch/session?ttl=1m&values=true", "");
+            thaw.complete(true);
+            assertThat(List.of(reads.response(), touches.response()))
+                    .allMatch(response -> response.contains(STALE) || response.startsWith("http/1.1 404"));
+            soon().until(() -> isFresh(http(0)));
+            assertThat(call("GET /v1/entries/session", "")).startsWith("http/1.1 404");
+        }
+    }
+
+    @Test
+    void aLoadingNodeCallsNoKeyMissing() throws Exception {
+        start(1);
+        http(0).put("here", "1");
+        node(0).driver().run((node, now) -> node.onRestoring());
+        String keys = "{\"entries\":[{\"key\":\"here\"},{\"key\":\"none\"}]}";
+        List<String> refused = List.of(
+                call("GET /v1/entries/none", ""),
+                call(TOUCH, ""),
+                call("DELETE /v1/entries/none", ""),
+                call("POST /v1/counters/none?add=1", ""),
+                call("PATCH /v1/entries/none", "{}", "Content-Type: application/merge-patch+json"),
+                call("PUT /v1/entries/none", "v", "If-None-Match: *"),
+                call("PUT /v1/entries/none?ttl=keep", "v"),
+                call("POST /v1/batch/get", keys),
+                call("POST /v1/batch/delete", keys),
+                call("GET /v1/entries", ""),
+                call("DELETE /v1/entries?prefix=h", ""));
+        assertThat(refused)
+                .allSatisfy(response -> assertThat(response)
+                        .startsWith("http/1.1 503")
+                        .contains("\r\nretry-after: 1\r\n", "still loading"));
+        assertThat(call("GET /v1/entries/here", "")).contains(STALE).endsWith("\r\n\r\n1");
+        assertThat(call("POST /v1/counters/here?add=1", "")).startsWith("http/1.1 200");
+        assertThat(call("PUT /v1/entries/new", "v")).startsWith("http/1.1 201").contains(STALE);
+
+        node(0).driver().run(Node::onRestored);
+        soon().until(() -> isFresh(http(0)));
+        assertThat(call("GET /v1/entries/none", "")).startsWith("http/1.1 404").doesNotContain(STALE);
+    }
+
+    @Test
+    void aDrainingNodeEndsFeedsAndClosesEachConnectionWithAResponse() throws Exception {
+        start(1);
+        try (Connection busy = new Connection();
+                Connection quiet = new Connection();
+                FeedClient feed = FeedClient.ofLines(node(0).http().port(), "prefix=")) {
+            assertThat(quiet.call("GET /v1/entries/a")).doesNotContain(CLOSE);
+            Future<Void> drained = node(0).drain(TimeUnit.HOURS.toNanos(1));
+            long begunNanos = System.nanoTime();
+            awaitKind(feed, "end");
+            assertThat(http(0).ready()).isEqualTo(503);
+            soon().until(() -> busy.call("GET /v1/entries/a").contains(CLOSE));
+            // A port that closes would have ended an idle connection by then.
+            soon().until(() -> System.nanoTime() - begunNanos > TimeUnit.SECONDS.toNanos(1));
+            assertThat(quiet.call("POST /v1/counters/n?add=1"))
+                    .startsWith("http/1.1 200")
+                    .contains(CLOSE)
+                    .doesNotContain(STALE);
+            assertThat(drained.isComplete()).isFalse();
+        }
+    }
+}
