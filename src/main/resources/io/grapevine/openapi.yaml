@@ -113,6 +113,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         '201': {$ref: '#/components/responses/Created'}
@@ -122,6 +124,7 @@ paths:
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '502': {$ref: '#/components/responses/UpstreamRefused'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -140,6 +143,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content:
@@ -153,6 +158,7 @@ paths:
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -169,6 +175,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content:
@@ -182,6 +190,7 @@ paths:
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -197,12 +206,15 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204': {$ref: '#/components/responses/Removed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '405': {$ref: '#/components/responses/ReadOnly'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '502': {$ref: '#/components/responses/UpstreamRefused'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -256,6 +268,7 @@ paths:
         - $ref: '#/components/parameters/Prefix'
         - {name: all, in: query, description: Confirms an empty prefix., schema: {type: boolean}}
         - $ref: '#/components/parameters/Database'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '200':
           description: The entries were removed.
@@ -286,6 +299,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
           description: The value, with `values=true`.
@@ -300,6 +315,7 @@ paths:
         '404': {$ref: '#/components/responses/NotFound'}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -326,6 +342,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
           description: The sum.
@@ -343,6 +361,7 @@ paths:
           headers: {Grapevine-TTL: {$ref: '#/components/headers/Grapevine-TTL'}}
           content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -382,6 +401,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchWrites'}}}}
       responses:
         '200':
@@ -406,6 +427,8 @@ paths:
         - $ref: '#/components/parameters/Acks'
         - $ref: '#/components/parameters/Session'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/BatchKeys'}}}}
       responses:
         '200':
@@ -456,7 +479,9 @@ paths:
       operationId: refreshEntry
       tags: [Entries]
       summary: Invalidate a value that is cached from an upstream server
-      parameters: [{$ref: '#/components/parameters/Key'}]
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '204': {description: It was invalidated.}
         '404': {$ref: '#/components/responses/NotConfigured'}
@@ -469,7 +494,9 @@ paths:
       operationId: refreshEntries
       tags: [Entries]
       summary: Invalidate all such values with a prefix
-      parameters: [{$ref: '#/components/parameters/Prefix'}]
+      parameters:
+        - $ref: '#/components/parameters/Prefix'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '204': {description: They were invalidated.}
         '404': {$ref: '#/components/responses/NotConfigured'}
@@ -508,6 +535,8 @@ paths:
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         '201': {$ref: '#/components/responses/Created'}
@@ -515,6 +544,7 @@ paths:
         '412': {$ref: '#/components/responses/PreconditionFailed'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -531,6 +561,8 @@ paths:
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200':
           description: The sum, in decimal digits.
@@ -538,6 +570,7 @@ paths:
           content: {text/plain: {schema: {type: string}}}
         '409': {$ref: '#/components/responses/Conflict'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -551,10 +584,13 @@ paths:
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204': {$ref: '#/components/responses/Removed'}
         '404': {$ref: '#/components/responses/NotFound'}
         '412': {$ref: '#/components/responses/PreconditionFailed'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -605,6 +641,8 @@ paths:
         - $ref: '#/components/parameters/LockTtl'
         - {name: holder, in: query, description: A label that shows others who holds the lock., schema: {type: string}}
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '201':
           description: The caller holds the lock.
@@ -612,6 +650,7 @@ paths:
         '409':
           description: Someone else holds the lock.
           content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -625,6 +664,7 @@ paths:
         - $ref: '#/components/parameters/LockToken'
         - $ref: '#/components/parameters/LockTtl'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '200':
           description: The lock was renewed.
@@ -642,9 +682,12 @@ paths:
         - {name: name, in: path, required: true, description: '1 to 1,024 bytes.', schema: {type: string}}
         - $ref: '#/components/parameters/LockToken'
         - $ref: '#/components/parameters/Wait'
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '204': {description: The lock was released.}
         '409': {$ref: '#/components/responses/LockLost'}
+        '422': {$ref: '#/components/responses/KeyReused'}
         '501': {$ref: '#/components/responses/NotImplemented'}
         '504': {$ref: '#/components/responses/OutcomeUnknown'}
         '507': {$ref: '#/components/responses/Full'}
@@ -705,6 +748,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Deadline'
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         '201': {$ref: '#/components/responses/Created'}
@@ -723,6 +767,7 @@ paths:
         - $ref: '#/components/parameters/Key'
         - $ref: '#/components/parameters/IfMatch'
         - $ref: '#/components/parameters/IfNoneMatch'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '204': {$ref: '#/components/responses/Removed'}
         '404': {$ref: '#/components/responses/NotConfigured'}
@@ -782,6 +827,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/UpstashEncoding'
         - $ref: '#/components/parameters/UpstashSyncToken'
+        - $ref: '#/components/parameters/Deadline'
       requestBody: {required: true, content: {application/json: {schema: {type: array, items: {}}}}}
       responses:
         '200':
@@ -805,6 +851,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/UpstashEncoding'
         - $ref: '#/components/parameters/UpstashSyncToken'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '200':
           description: The reply.
@@ -826,6 +873,7 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/UpstashEncoding'
         - $ref: '#/components/parameters/UpstashSyncToken'
+        - $ref: '#/components/parameters/Deadline'
       requestBody: {required: true, content: {application/json: {schema: {}}}}
       responses:
         '200':
@@ -957,6 +1005,7 @@ paths:
       parameters:
         - {name: overwrite, in: query, description: Replaces keys that exist., schema: {type: boolean}}
         - $ref: '#/components/parameters/DryRun'
+        - $ref: '#/components/parameters/Deadline'
       requestBody: {required: true, content: {application/octet-stream: {schema: {type: string, format: binary}}}}
       responses:
         '200':
@@ -1340,10 +1389,13 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Key'
         - {name: X-Is-Sync, in: header, description: '`true` changes only this node.', schema: {type: string}}
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody: {required: true, content: {application/json: {schema: {$ref: '#/components/schemas/DisperseWrite'}}}}
       responses:
         '200': {description: '`OK`.', content: {text/plain: {schema: {type: string}}}}
         '409': {description: The present state does not allow this. Nothing was changed.}
+        '422': {description: Another request has used the `Idempotency-Key`.}
         '504': {description: Other nodes did not respond in time. A write may or may not take effect.}
         '507': {description: 'There is no room, and nothing was written.'}
         default: {$ref: '#/components/responses/RefusedInDialect'}
@@ -1354,9 +1406,12 @@ paths:
       parameters:
         - $ref: '#/components/parameters/Key'
         - {name: X-Is-Sync, in: header, description: '`true` changes only this node.', schema: {type: string}}
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       responses:
         '200': {description: '`OK`.', content: {text/plain: {schema: {type: string}}}}
         '409': {description: The present state does not allow this. Nothing was changed.}
+        '422': {description: Another request has used the `Idempotency-Key`.}
         '504': {description: Other nodes did not respond in time. A write may or may not take effect.}
         '507': {description: 'There is no room, and nothing was written.'}
         default: {$ref: '#/components/responses/RefusedInDialect'}
@@ -1400,6 +1455,9 @@ paths:
       operationId: gossipCacheSet
       tags: [OtherCaches]
       summary: 'Gossip-Cache: write a key'
+      parameters:
+        - $ref: '#/components/parameters/Deadline'
+        - $ref: '#/components/parameters/IdempotencyKey'
       requestBody:
         required: true
         content: {application/json: {schema: {$ref: '#/components/schemas/GossipCacheWrite'}}}
@@ -1408,6 +1466,7 @@ paths:
           description: The item.
           content: {application/json: {schema: {$ref: '#/components/schemas/GossipCacheReply'}}}
         '409': {description: The present state does not allow this. Nothing was changed.}
+        '422': {description: Another request has used the `Idempotency-Key`.}
         '504': {description: Other nodes did not respond in time. A write may or may not take effect.}
         '507': {description: 'There is no room, and nothing was written.'}
         default: {$ref: '#/components/responses/RefusedInDialect'}
@@ -1432,7 +1491,9 @@ paths:
       operationId: gossipCacheDeleteByGet
       tags: [OtherCaches]
       summary: 'Gossip-Cache: remove a key'
-      parameters: [{$ref: '#/components/parameters/Key'}]
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '200':
           description: The item.
@@ -1446,7 +1507,9 @@ paths:
       operationId: gossipCacheDelete
       tags: [OtherCaches]
       summary: 'Gossip-Cache: remove a key'
-      parameters: [{$ref: '#/components/parameters/Key'}]
+      parameters:
+        - $ref: '#/components/parameters/Key'
+        - $ref: '#/components/parameters/Deadline'
       responses:
         '200':
           description: The item.
@@ -1592,6 +1655,20 @@ components:
       in: header
       description: How long the node may wait for other members or for a lock, up to `30s`.
       schema: {type: string}
+    Deadline:
+      name: Grapevine-Deadline
+      in: header
+      description: >-
+        The Unix time in seconds, such as `1798735608.25`, after which the write must not begin. It then gets 503, and
+        changes nothing.
+      schema: {type: string}
+    IdempotencyKey:
+      name: Idempotency-Key
+      in: header
+      description: >-
+        A unique text, such as a UUID, that each retry of this write repeats. For a minute, a write to a strong key,
+        an atomic key or a lock then happens once, and a retry gets the same response. It has no effect on merged keys.
+      schema: {type: string}
     WantDigest:
       name: Want-Repr-Digest
       in: header
@@ -1690,6 +1767,9 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Full:
       description: There is no room, and nothing was written.
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    KeyReused:
+      description: Another request has used the `Idempotency-Key`. Nothing was changed.
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     LockLost:
       description: The lock is not held with this token.

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Outcome;
 import java.util.concurrent.CompletableFuture;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param absentNanos how long an operation waits if no majority of the voters is there
  * @param answerNanos how long the voters have time to answer if it is
  * @param executor completes the results. Not the thread that holds the node's lock.
+ * @param attempt the deadline and the idempotency key of the one write that a request makes with these calls
  */
-record AtomicCalls(AtomicKeys keys, long absentNanos, long answerNanos, Executor executor) {
+record AtomicCalls(AtomicKeys keys, long absentNanos, long answerNanos, Executor executor, WriteAttempt attempt) {
 
     /** Long enough for the voters of a busy machine. Few clients wait longer for an answer. */
     private static final long USUAL_ANSWER_NANOS = 10_000_000_000L;
@@ -24,7 +26,11 @@ record AtomicCalls(AtomicKeys keys, long absentNanos, long answerNanos, Executor
 
     /** For clients that do not say how long they wait. */
     static AtomicCalls usual(AtomicKeys keys, Executor executor) {
-        return new AtomicCalls(keys, USUAL_ABSENT_NANOS, USUAL_ANSWER_NANOS, executor);
+        return new AtomicCalls(keys, USUAL_ABSENT_NANOS, USUAL_ANSWER_NANOS, executor, WriteAttempt.PLAIN);
+    }
+
+    AtomicCalls as(WriteAttempt other) {
+        return new AtomicCalls(keys, absentNanos, answerNanos, executor, other);
     }
 
     ByteKeyCache cache() {
@@ -35,7 +41,7 @@ record AtomicCalls(AtomicKeys keys, long absentNanos, long answerNanos, Executor
     CompletableFuture<Outcome> run(@Nullable Operation operation) {
         CompletableFuture<Outcome> ended = new CompletableFuture<>();
         cache().running();
-        keys.service.submit(operation, absentNanos, answerNanos, ended::complete);
+        keys.service.submit(operation, attempt, absentNanos, answerNanos, ended::complete);
         // An event loop that stands still never ends the call.
         return ended.completeOnTimeout(Outcome.UNKNOWN, Math.max(absentNanos, answerNanos) + GRACE_NANOS, TimeUnit.NANOSECONDS)
                 .thenApplyAsync(outcome -> outcome, executor);

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.strong.AtomicService;
 import io.grapevine.strong.StrongView;
 import java.time.Duration;
@@ -70,6 +71,16 @@ public final class AtomicKeys {
         return new AtomicMap(calls(wait, executor));
     }
 
+    /** The same for one write with a deadline or an idempotency key. A refusal of them is {@code UNAVAILABLE}. */
+    public AtomicMap map(@Nullable Duration wait, WriteAttempt attempt, Executor executor) {
+        return new AtomicMap(calls(wait, executor).as(attempt));
+    }
+
+    /** As {@link #map(Duration, WriteAttempt, Executor)}, for locks. */
+    public Locks locks(@Nullable Duration wait, WriteAttempt attempt, Executor executor) {
+        return new Locks(calls(wait, executor).as(attempt), lockQueues);
+    }
+
     /** As {@link #map}, for locks. */
     public Locks locks(@Nullable Duration wait, Executor executor) {
         return new Locks(calls(wait, executor), lockQueues);
@@ -82,6 +93,6 @@ public final class AtomicKeys {
             throw new IllegalArgumentException(
                     "wait is " + wait + "; allowed: more than 0, and at most " + LONGEST_WAIT);
         }
-        return new AtomicCalls(this, wait.toNanos(), wait.toNanos(), executor);
+        return new AtomicCalls(this, wait.toNanos(), wait.toNanos(), executor, WriteAttempt.PLAIN);
     }
 }

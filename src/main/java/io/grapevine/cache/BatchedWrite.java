@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.threads.CallerName;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,11 @@ public interface BatchedWrite {
     /** Who sent it, as in {@link CallerName#get}. */
     default @Nullable String caller() {
         return null;
+    }
+
+    /** As in {@link WriteAttempt}. If it has passed, the batch ends before this write. */
+    default long deadlineMillis() {
+        return WriteAttempt.NO_DEADLINE;
     }
 
     /** Makes the write, while nobody else writes on this node. An exception ends the batch: the writes behind this one are not executed. */

@@ -1,5 +1,8 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.Now;
+import io.grapevine.base.RefusedAttemptException;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.values.UnixTime;
 import io.grapevine.crdt.Entry;
@@ -332,6 +335,27 @@ public final class ByteKeyCache {
         // The offset first, because it can take a millisecond to find it.
         long offset = time.offset();
         return readNanos() + offset;
+    }
+
+    /**
+     * Checks the {@linkplain WriteAttempt deadline} of a write, by the clock on which most members agree.
+     *
+     * @throws RefusedAttemptException if it has passed
+     */
+    public void checkDeadline(long deadlineMillis) {
+        if (deadlineMillis != WriteAttempt.NO_DEADLINE) {
+            checkDeadline(deadlineMillis, driver.now());
+        }
+    }
+
+    /** The same under the node's lock, at the time that the write would get as its timestamp. */
+    void checkDeadline(long deadlineMillis, Now now) {
+        if (deadlineMillis != WriteAttempt.NO_DEADLINE) {
+            long nowMillis = clock.correct(now).wallMillis();
+            if (nowMillis >= deadlineMillis) {
+                throw RefusedAttemptException.ofDeadline(deadlineMillis, nowMillis);
+            }
+        }
     }
 
     /** What to add when a TTL becomes a deadline in Unix time, so that a wrong clock cannot shorten it. Normally 0. */

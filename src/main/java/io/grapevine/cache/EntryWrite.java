@@ -1,6 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.node.Node;
 import io.grapevine.store.block.Key;
 import java.time.Duration;
@@ -35,13 +36,15 @@ public final class EntryWrite {
     public final long max;
     /** Whether the entry in the result has to have its value. */
     public final boolean returnsValue;
+    public final WriteAttempt attempt;
 
     public EntryWrite(Kind kind, byte[] address, WriteOptions options, byte[] value, @Nullable DocumentPatch patch, long amount, boolean returnsValue) {
-        this(kind, address, options, value, patch, amount, Long.MIN_VALUE, Long.MAX_VALUE, returnsValue);
+        this(kind, address, options, value, patch, amount, Long.MIN_VALUE, Long.MAX_VALUE, returnsValue,
+                WriteAttempt.PLAIN);
     }
 
     private EntryWrite(Kind kind, byte[] address, WriteOptions options, byte[] value, @Nullable DocumentPatch patch,
-            long amount, long min, long max, boolean returnsValue) {
+            long amount, long min, long max, boolean returnsValue, WriteAttempt attempt) {
         this.kind = kind;
         this.address = address;
         this.options = options;
@@ -51,6 +54,7 @@ public final class EntryWrite {
         this.min = min;
         this.max = max;
         this.returnsValue = returnsValue;
+        this.attempt = attempt;
     }
 
     /** As {@link Cache#put(String, byte[], WriteOptions)}. */
@@ -99,18 +103,31 @@ public final class EntryWrite {
      * their values off the network and out of the log.
      */
     public EntryWrite withoutValueInResult() {
-        return new EntryWrite(kind, address, options, value, patch, amount, min, max, false);
+        return new EntryWrite(kind, address, options, value, patch, amount, min, max, false, attempt);
     }
 
     /** The same increment, which fails as a precondition does if the sum would be outside of these bounds. */
     public EntryWrite within(long least, long most) {
         Kind own = least == Long.MIN_VALUE && most == Long.MAX_VALUE ? Kind.INCREMENT : Kind.BOUNDED_INCREMENT;
-        return new EntryWrite(own, address, options, value, patch, amount, least, most, returnsValue);
+        return new EntryWrite(own, address, options, value, patch, amount, least, most, returnsValue, attempt);
     }
 
     public EntryWrite withPrecondition(Precondition precondition) {
         return new EntryWrite(kind, address, options.withPrecondition(precondition), value, patch, amount, min, max,
-                returnsValue);
+                returnsValue, attempt);
+    }
+
+    /**
+     * The same write with a deadline or an idempotency key. A touch or a removal that returns the stored value drops
+     * the key, because the leader remembers no values.
+     */
+    public EntryWrite as(WriteAttempt given) {
+        if (given == attempt) {
+            return this;
+        }
+        boolean readsValue = returnsValue && (kind == Kind.TOUCH || kind == Kind.REMOVE);
+        return new EntryWrite(kind, address, options, value, patch, amount, min, max, returnsValue,
+                readsValue ? given.withoutKey() : given);
     }
 
     /** Null unless it is a patch. */
@@ -136,6 +153,7 @@ public final class EntryWrite {
 
     /** Makes the write on this node, under its lock. The caller has validated the owner of the key. */
     public WriteResult apply(ByteKeyCache cache, Node node, Now now, Key key) {
+        cache.checkDeadline(attempt.deadlineMillis(), now);
         EntryWriter writer = cache.writer();
         return switch (kind) {
             case PUT -> writer.put(node, now, key, value, options);

@@ -22,7 +22,8 @@ public interface KeyLeader {
         /** Whether the scan has to pause. */
         boolean isBusy();
 
-        void remove(byte[] address);
+        /** @param deadlineMillis as in {@link io.grapevine.base.WriteAttempt} */
+        void remove(byte[] address, long deadlineMillis);
 
         boolean hasPending();
 

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.IdempotencyKey;
 import io.grapevine.cache.LockResult.Status;
 import io.grapevine.node.atomic.Operation.Acquire;
 import java.time.Duration;
@@ -72,7 +73,7 @@ final class LockWait {
     void begin() {
         long waitNanos = deadline.waitLeftNanos(nanos());
         // Set first: once it is in the queue, others may let it ask.
-        queued = waitNanos > 0;
+        queued = waitNanos > 0 && !isRetryOfGrant();
         if (queued && !queues.add(this)) {
             queued = false;
         }
@@ -85,6 +86,19 @@ final class LockWait {
         }
         if (!queued || queues.isFirst(this)) {
             ask();
+        }
+    }
+
+    /** Such a request must not queue behind those that wait for its own lock. */
+    private boolean isRetryOfGrant() {
+        IdempotencyKey key = locks.calls().attempt().key();
+        return key != null && locks.calls().keys().service.remembers(key);
+    }
+
+    /** Releases a grant that the client will not get, unless a retry of the request can get it, or already has. */
+    private void abandon(LockHolder held) {
+        if (!locks.calls().attempt().isRemembered()) {
+            locks.plain().release(name, held.token());
         }
     }
 
@@ -144,7 +158,7 @@ final class LockWait {
             queues.onAcquired(name, nanos());
         }
         if (!result.complete(answer) && isAcquired) {
-            locks.release(name, answer.held().token());
+            abandon(answer.held());
         }
     }
 
@@ -171,7 +185,7 @@ final class LockWait {
     private void renew(LockHolder held) {
         askedNanos = nanos();
         try {
-            deadline.forRenewal(locks, askedNanos).renew(name, held.token(), held.ttl()).whenComplete((renewed, failure) -> {
+            deadline.forRenewal(locks.plain(), askedNanos).renew(name, held.token(), held.ttl()).whenComplete((renewed, failure) -> {
                 Status status = renewed == null ? Status.UNKNOWN : switch (renewed.status()) {
                     case RENEWED -> Status.ACQUIRED;
                     case NOT_HELD -> afterLostGrant(Status.HELD);
@@ -187,7 +201,7 @@ final class LockWait {
     /** Gives a lock back that nobody can hold: its ttl is over before its holder hears of a renewal. */
     private void giveUp(LockHolder held) {
         try {
-            locks.release(name, held.token());
+            abandon(held);
         } catch (RuntimeException e) {
             onAnswer(null, e);
             return;

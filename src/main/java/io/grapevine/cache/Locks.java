@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import static io.grapevine.base.Check.notNull;
 
 import io.grapevine.base.Bytes;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.LockResult.Status;
 import io.grapevine.cache.LockWait.Retry;
 import io.grapevine.node.atomic.LockEntry;
@@ -179,7 +180,12 @@ public final class Locks {
     }
 
     Locks withWait(long absentNanos, long answerNanos) {
-        return new Locks(new AtomicCalls(calls.keys(), absentNanos, answerNanos, calls.executor()), queues);
+        return new Locks(new AtomicCalls(calls.keys(), absentNanos, answerNanos, calls.executor(), calls.attempt()), queues);
+    }
+
+    /** The same locks without a deadline and an idempotency key, for the steps that follow a grant. */
+    Locks plain() {
+        return new Locks(calls.as(WriteAttempt.PLAIN), queues);
     }
 
     CompletableFuture<LockResult> run(Operation operation) {

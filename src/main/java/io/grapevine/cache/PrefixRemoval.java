@@ -1,6 +1,7 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.node.Node;
 import io.grapevine.store.order.KeyScan;
@@ -16,22 +17,26 @@ public final class PrefixRemoval extends Scan {
     private final byte[] prefix;
     /** Null if strong keys stay. */
     private final KeyLeader.@Nullable Removal strong;
+    private final long deadlineMillis;
     private final List<Entry> found = new ArrayList<>();
     /** Null until the strong keys are up to date on this node. */
     private @Nullable KeyScan<Entry> scan;
     private long mergedCount;
     private boolean isScanned;
 
-    PrefixRemoval(ByteKeyCache cache, int database, byte[] prefix, KeyLeader.@Nullable Removal strong) {
+    PrefixRemoval(ByteKeyCache cache, int database, byte[] prefix, KeyLeader.@Nullable Removal strong,
+            long deadlineMillis) {
         super(cache.driver());
         this.cache = cache;
         this.database = database;
         this.prefix = prefix;
         this.strong = strong;
+        this.deadlineMillis = deadlineMillis;
         this.scan = strong == null ? cache.driver().call(this::begin) : null;
     }
 
     private KeyScan<Entry> begin(Node node, Now now) {
+        cache.checkDeadline(deadlineMillis, now);
         node.writes().onPrefixRemoved(now, database, prefix);
         return node.map().scans().byHash(database, prefix, 0);
     }
@@ -65,6 +70,13 @@ public final class PrefixRemoval extends Scan {
             return false;
         }
         scan = scan == null ? begin(node, now) : scan;
+        try {
+            cache.checkDeadline(deadlineMillis, now);
+        } catch (RefusedAttemptException e) {
+            // The client has given up, and the scan could meet what it has written since.
+            throw new OutcomeUnknownException(removedCount() + " keys were removed when Grapevine-Deadline passed, but"
+                    + " others with the prefix may be left. Repeat the removal with a new deadline");
+        }
         if (!scan.prepare(maxEntries)) {
             return true;
         }
@@ -74,7 +86,7 @@ public final class PrefixRemoval extends Scan {
             if (!cache.owners().leader().has(address)) {
                 mergedCount += node.writes().remove(now, node.map().keyAt(address)) == null ? 0 : 1;
             } else if (strong != null) {
-                strong.remove(address);
+                strong.remove(address, deadlineMillis);
             }
         }
         found.clear();

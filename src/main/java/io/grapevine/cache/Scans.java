@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.store.order.KeyScan;
 
@@ -33,6 +34,11 @@ public final class Scans {
      * @throws SourceKeyException if another server has their values, so that the removal would change nothing
      */
     public PrefixRemoval removePrefix(int database, byte[] prefix) {
+        return removePrefix(database, prefix, WriteAttempt.NO_DEADLINE);
+    }
+
+    /** The same with a {@linkplain WriteAttempt deadline}, at which the removal stops. */
+    public PrefixRemoval removePrefix(int database, byte[] prefix, long deadlineMillis) {
         byte[] address = ByteKeyCache.address(database, prefix);
         if (cache.owners().of(address) == KeyOwner.SOURCE) {
             throw SourceKeyException.ofPrefix(KeyText.ofAddress(address));
@@ -40,17 +46,17 @@ public final class Scans {
         if (!cache.owners().leader().has(address) && cache.owners().oneWriter().isNamed(address)) {
             throw OneWriterException.ofKey(KeyText.ofAddress(address));
         }
-        return new PrefixRemoval(
-                cache, database, prefix, cache.owners().leader().removal(database, prefix));
+        KeyLeader.Removal strong = cache.owners().leader().removal(database, prefix);
+        return new PrefixRemoval(cache, database, prefix, strong, deadlineMillis);
     }
 
     /** As {@link #removePrefix}, for merged keys only. */
     public PrefixRemoval removeAll(int database, byte[] prefix) {
-        return new PrefixRemoval(cache, database, prefix, null);
+        return new PrefixRemoval(cache, database, prefix, null, WriteAttempt.NO_DEADLINE);
     }
 
     /** Begins the removal of the merged keys in all databases. */
     public PrefixRemoval removeAllDatabases() {
-        return new PrefixRemoval(cache, KeyScan.ALL_DATABASES, new byte[0], null);
+        return new PrefixRemoval(cache, KeyScan.ALL_DATABASES, new byte[0], null, WriteAttempt.NO_DEADLINE);
     }
 }

@@ -87,6 +87,7 @@ public final class WriteBatch {
                 if (key == null && isOfLeader) {
                     leader.beforeAccess(batch.key());
                 }
+                cache.checkDeadline(write.deadlineMillis(), now);
                 write.execute(batch);
             }
             batch.endTogether();

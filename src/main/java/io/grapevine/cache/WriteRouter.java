@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.threads.KeyQueues;
 import io.grapevine.cache.threads.ReplyGate;
@@ -43,6 +44,11 @@ public final class WriteRouter {
 
         /** Whether {@link #decide} or the caller looks at the values of entries. */
         boolean needsValue();
+
+        /** The deadline and the idempotency key of all its requests to the leader. */
+        default WriteAttempt attempt() {
+            return WriteAttempt.PLAIN;
+        }
     }
 
     WriteRouter(ByteKeyCache cache) {
@@ -84,6 +90,11 @@ public final class WriteRouter {
             @Override
             public boolean needsValue() {
                 return write.returnsValue;
+            }
+
+            @Override
+            public WriteAttempt attempt() {
+                return write.attempt;
             }
         };
     }

@@ -41,6 +41,7 @@ final class RequestDispatcher {
         this.needsClientCertificate = needsClientCertificate;
         this.browserGuard = new BrowserGuard(loop);
         this.inputGuard = new InputGuard(loop, ignoredCount);
+        loop.setIgnoredKeyListener(inputGuard::onIdempotencyKeyIgnored);
         NativeApi nativeApi = new NativeApi(loop, routes);
         this.fastPath = new FastPathLoop(loop);
         this.changesApi = new ChangesApi(loop, feeds);

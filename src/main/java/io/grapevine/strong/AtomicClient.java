@@ -1,8 +1,13 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteAttempt.Verdict;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.Condition;
+import io.grapevine.node.atomic.LockEntry;
+import io.grapevine.node.atomic.Operation.Acquire;
+import io.grapevine.node.atomic.Operation.Renew;
 import io.grapevine.node.atomic.Operation;
 import io.grapevine.node.atomic.Operation.Add;
 import io.grapevine.node.atomic.Operation.Get;
@@ -43,8 +48,8 @@ final class AtomicClient {
     }
 
     /** @param operation null for a read barrier */
-    void submit(Now now, @Nullable Operation operation, long waitNanos, Consumer<Outcome> onEnd) {
-        Call call = new Call(operation, now.nanos(), waitNanos, onEnd);
+    void submit(Now now, @Nullable Operation operation, WriteAttempt attempt, long waitNanos, Consumer<Outcome> onEnd) {
+        Call call = new Call(operation, attempt, now.nanos(), waitNanos, onEnd);
         open.add(call);
         call.send();
     }
@@ -83,6 +88,7 @@ final class AtomicClient {
     /** One operation. With a {@link Condition.Kind#TEST}, it reads the key, and then writes under the condition that the key has not changed. */
     private final class Call {
         private final @Nullable Operation operation;
+        private final WriteAttempt attempt;
         private final long beganNanos;
         private final long waitNanos;
         private final Consumer<Outcome> onEnd;
@@ -93,8 +99,10 @@ final class AtomicClient {
         private StrongService.@Nullable Cancellation cancellation;
         private boolean hasCleared;
 
-        Call(@Nullable Operation operation, long beganNanos, long waitNanos, Consumer<Outcome> onEnd) {
+        Call(@Nullable Operation operation, WriteAttempt attempt, long beganNanos, long waitNanos,
+                Consumer<Outcome> onEnd) {
             this.operation = operation;
+            this.attempt = attempt;
             this.beganNanos = beganNanos;
             this.waitNanos = waitNanos;
             this.onEnd = onEnd;
@@ -110,16 +118,24 @@ final class AtomicClient {
         void send() {
             if (phase == Phase.DUE) {
                 phase = Phase.SENT;
-                cancellation = strong.submit(request == null ? new byte[0] : AtomicCodec.encode(request), this::onAnswer);
+                cancellation = strong.submit(request == null ? new byte[0] : AtomicCodec.encode(request),
+                        isRenewingGrant() ? WriteAttempt.PLAIN : attempt, this::onAnswer);
             } else if (operation != null && ticket != 0) {
                 strong.submit(AtomicCodec.encode(new AtomicRequest(new Get(operation.key()), ticket, false)), (outcome, replies) -> {});
             }
+        }
+
+        private boolean isRenewingGrant() {
+            return operation instanceof Acquire && request != null && request.operation() instanceof Renew;
         }
 
         private void onAnswer(io.grapevine.strong.wire.Outcome delivery, byte[] replies) {
             AtomicRequest sent = request;
             if (phase == Phase.ENDED) {
                 endTurnIf(delivery == io.grapevine.strong.wire.Outcome.DONE && sent != null && sent.takesTurn());
+            } else if (attempt.verdict().isRefusal()) {
+                end(Outcome.UNAVAILABLE);
+                endTurnIf(ticket != 0);
             } else if (delivery == io.grapevine.strong.wire.Outcome.DONE) {
                 onReply(sent, sent == null ? new AtomicReply(Outcome.DONE, false) : decode(replies));
             } else if (delivery == io.grapevine.strong.wire.Outcome.MALFORMED) {
@@ -144,6 +160,8 @@ final class AtomicClient {
             Outcome outcome = reply.outcome();
             if (outcome.status() == Status.UNAVAILABLE) {
                 goOn(Phase.REFUSED, firstRequest());
+            } else if (attempt.verdict() == Verdict.REPLAYED && outcome.status() == Status.DONE && !isRenewingGrant()) {
+                onReplayed(outcome);
             } else if (operation != null && sent != null && sent.takesTurn()) {
                 test(operation, outcome.entry());
             } else if (ticket != 0 && outcome.status() == Status.CONDITION_FAILED) {
@@ -153,6 +171,21 @@ final class AtomicClient {
                 goOn(Phase.DUE, sent);
             } else {
                 end(hasCleared ? Outcome.DONE : outcome);
+            }
+        }
+
+        /**
+         * An earlier attempt has made the write. A client counts the ttl of a lock from this attempt, so such a grant is
+         * renewed first. That also finds out whether the lock has been lost since.
+         */
+        private void onReplayed(Outcome outcome) {
+            LockEntry granted = outcome.lock();
+            if (operation instanceof Acquire acquire && granted != null) {
+                Renew renew = new Renew(acquire.key(), granted.token(), acquire.ttlMillis());
+                goOn(Phase.DUE, new AtomicRequest(renew, 0, false));
+            } else {
+                end(outcome);
+                endTurnIf(ticket != 0);
             }
         }
 

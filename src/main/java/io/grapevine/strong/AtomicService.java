@@ -1,7 +1,9 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Bytes;
+import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.LockEntry;
@@ -86,6 +88,12 @@ public final class AtomicService {
      * @param onEnd called once, under the node's lock and maybe before this method returns, so it must only wake the caller
      */
     public void submit(@Nullable Operation operation, long absentNanos, long answerNanos, Consumer<Outcome> onEnd) {
+        submit(operation, WriteAttempt.PLAIN, absentNanos, answerNanos, onEnd);
+    }
+
+    /** The same with a deadline or an idempotency key. If the leader refuses them, the outcome is {@code UNAVAILABLE}. */
+    public void submit(@Nullable Operation operation, WriteAttempt attempt, long absentNanos, long answerNanos,
+            Consumer<Outcome> onEnd) {
         Consumer<Outcome> counted = outcome -> {
             runningCount--;
             endedCounts[outcome.status().ordinal()]++;
@@ -97,7 +105,7 @@ public final class AtomicService {
             } else {
                 strong.awaken();
                 boolean isAbsent = lacksMajority() || operation != null && table().defers(now, operation);
-                client.submit(now, operation, isAbsent ? absentNanos : answerNanos, counted);
+                client.submit(now, operation, attempt, isAbsent ? absentNanos : answerNanos, counted);
             }
         });
     }
@@ -129,6 +137,11 @@ public final class AtomicService {
             page.put(row.getKey(), Objects.requireNonNull(value.apply(row.getValue())));
         }
         return page;
+    }
+
+    /** Whether this node knows of a write with this key. The leader may know more. */
+    public boolean remembers(IdempotencyKey key) {
+        return host.call(now -> state.idempotency().get(key) != null);
     }
 
     /** Whether no lock is granted, because a new generation of the log may have lost some that are held. */

@@ -1,6 +1,7 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.strong.state.ReplyTable;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Answer;
@@ -77,6 +78,7 @@ final class RequestClient {
         final long sinceNumber = Math.max(1, state.lastNumber());
         final boolean isBarrier;
         final Kind kind;
+        final WriteAttempt write;
         Payload commands;
         StrongService.@Nullable Callback callback;
         int attempt;
@@ -86,12 +88,14 @@ final class RequestClient {
         /** Where the last attempt went; null if another one is due. */
         @Nullable Target sentTo;
 
-        Call(Slot slot, long deadlineNanos, byte[] commands, Kind kind, StrongService.Callback callback) {
+        Call(Slot slot, long deadlineNanos, byte[] commands, Kind kind, WriteAttempt write,
+                StrongService.Callback callback) {
             this.slot = slot;
             this.submittedNanos = nanos.getAsLong();
             this.deadlineNanos = deadlineNanos;
             this.commands = new Payload(commands);
             this.kind = kind;
+            this.write = write;
             this.isBarrier = commands.length == 0;
             this.callback = callback;
         }
@@ -162,10 +166,20 @@ final class RequestClient {
         return submit(commands, kind, deadlineNanos, callback);
     }
 
+    /** @param write gets the leader's verdict before the callback runs */
+    StrongService.Cancellation submit(byte[] commands, WriteAttempt write, StrongService.Callback callback) {
+        return submit(commands, Kind.REPEATABLE, newDeadlineNanos(commands.length), write, callback);
+    }
+
     /** @param deadlineNanos from {@link #newDeadlineNanos} */
     StrongService.Cancellation submit(byte[] commands, Kind kind, long deadlineNanos, StrongService.Callback callback) {
+        return submit(commands, kind, deadlineNanos, WriteAttempt.PLAIN, callback);
+    }
+
+    private StrongService.Cancellation submit(
+            byte[] commands, Kind kind, long deadlineNanos, WriteAttempt write, StrongService.Callback callback) {
         Slot slot = freeSlots.isEmpty() ? new Slot(run, slotCount++) : freeSlots.pop();
-        Call call = new Call(slot, deadlineNanos, commands, kind, callback);
+        Call call = new Call(slot, deadlineNanos, commands, kind, write, callback);
         open.put(slot.index(), call);
         window.add(call, kind == Kind.BLOCKING ? 0 : commands.length);
         if (target == null || hasUnsent) {
@@ -219,7 +233,8 @@ final class RequestClient {
         call.sentTo = to;
         sender.accept(to.origin, new Request(call.slot, call.number, ++call.attempt, to.term, mayRun, isInDoubt ? call.sinceNumber : 0,
                 TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - call.submittedNanos),
-                mayRun ? call.commands : Payload.EMPTY, call.kind == Kind.QUORUM_BARRIER));
+                mayRun ? call.commands : Payload.EMPTY, call.kind == Kind.QUORUM_BARRIER,
+                call.write.deadlineMillis(), call.write.key()));
     }
 
     /** Sends what is due to the leader. */
@@ -285,6 +300,7 @@ final class RequestClient {
             hasUnsent = true;
             return false;
         }
+        call.write.onVerdict(answer.verdict());
         hasAnswerSinceOutage |= target != null;
         if (call.sentTo != null && lastTarget != null && call.sentTo.group.equals(lastTarget.group)) {
             answeredIndex = Math.max(answeredIndex, answer.index());

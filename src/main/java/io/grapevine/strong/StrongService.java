@@ -2,6 +2,7 @@ package io.grapevine.strong;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.node.Node;
@@ -221,6 +222,13 @@ public final class StrongService {
         return submit(commands, RequestClient.Kind.REPEATABLE, commands.length == 0, callback);
     }
 
+    /** As {@link #submit}, for a write with a deadline or an idempotency key. It gets the leader's verdict on them. */
+    public Cancellation submit(byte[] commands, WriteAttempt attempt, Callback callback) {
+        return attempt == WriteAttempt.PLAIN
+                ? submit(commands, callback)
+                : submit(() -> client.submit(commands, attempt, callback));
+    }
+
     /** As {@link #submit}, for a command that may wait at the leader until another one has changed a key. */
     public Cancellation submitBlocking(byte[] commands, Callback callback) {
         return submit(commands, RequestClient.Kind.BLOCKING, false, callback);
@@ -232,9 +240,13 @@ public final class StrongService {
     }
 
     private Cancellation submit(byte[] commands, RequestClient.Kind kind, boolean isRead, Callback callback) {
+        return submit(() -> isRead && replica.leader() == null && !hasEnded ? reads.submit(commands, callback) : client.submit(commands, kind, callback));
+    }
+
+    private Cancellation submit(Supplier<Cancellation> submission) {
         return driver.call((node, now) -> {
             host.clock().advance(now.nanos());
-            Cancellation cancellation = isRead && replica.leader() == null && !hasEnded ? reads.submit(commands, callback) : client.submit(commands, kind, callback);
+            Cancellation cancellation = submission.get();
             if (hasEnded) {
                 client.expire(true);
             }
@@ -603,6 +615,7 @@ public final class StrongService {
             mailbox.tick();
             replica.tick(now, node);
             health.tick();
+            state.idempotency().expire(now.nanos());
         }
         if (isTick || needsReview) {
             review(node, now, isTick);

@@ -75,6 +75,9 @@ class AllowedOriginsTest {
             ServedNode.Answer preflight = preflight(node, SHOP);
             assertThat(preflight.status()).isEqualTo(204);
             assertThat(preflight.header("Access-Control-Allow-Methods")).contains("PUT");
+            assertThat(preflight.header("Access-Control-Allow-Headers"))
+                    .as("the wildcard covers Grapevine-Deadline and Idempotency-Key")
+                    .isEqualTo("Authorization, *");
             ServedNode.Answer refused = node.put("/v1/entries/k", "v", "Origin", SHOP);
             assertThat(refused.status()).isEqualTo(401);
             assertThat(refused.header(ALLOWED)).isEqualTo(SHOP);

@@ -13,7 +13,8 @@ public final class HttpsMetrics {
 
     public static void bind(NodeMetrics metrics, HttpEndpoint http) {
         metrics.counter("grapevine.http.ignored.parameters",
-                "Writes with a query parameter that the API does not know. The log names it as parameter-ignored.",
+                "Writes with a query parameter that the API does not know, or an Idempotency-Key without effect."
+                        + " The log names it as parameter-ignored.",
                 http.ignoredParameters(), LongAdder::sum);
         metrics.gauge("grapevine.tls.certificate.not.before.timestamp.seconds", "When the certificate in use became valid. 0 without TLS.",
                 http, orElse(0, tls -> tls.notBefore().getEpochSecond()));

@@ -1,6 +1,7 @@
 package io.grapevine.cache.eventloop;
 
 import io.grapevine.base.CacheFullException;
+import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.threads.ReplyGate;
@@ -82,7 +83,7 @@ public final class WriteBatcher<W extends BatchedWrite> {
         long beganNanos = timesNextBatch ? System.nanoTime() : 0;
         try {
             cache.batches().executeAll(writes, hashes);
-        } catch (CacheFullException e) {
+        } catch (CacheFullException | RefusedAttemptException e) {
             // That is no failure of the node. The writes without a result are repeated one by one, and each gets its own refusal.
         } catch (RuntimeException | Error e) {
             onFailure.accept(e);

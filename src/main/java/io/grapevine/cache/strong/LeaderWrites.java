@@ -56,16 +56,21 @@ final class LeaderWrites implements CommandRunner {
             execution.refuse(e);
             return;
         }
+        boolean[] isRemembered = {false};
         byte[] reply = cache.driver().call((node, now) -> {
             try {
-                return WriteMessages.encode(CallerName.as(request.caller(), () -> run(node, now, request)), request.write(), now.nanos());
+                Reply ran = CallerName.as(request.caller(), () -> run(node, now, request));
+                isRemembered[0] = execution.hasIdempotencyKey() && ran.result().isDone();
+                return isRemembered[0]
+                        ? WriteMessages.encodeBriefly(ran, request.write(), now.nanos())
+                        : WriteMessages.encode(ran, request.write(), now.nanos());
             } catch (RuntimeException e) {
                 report(e);
                 return WriteMessages.encodeRefusal(e);
             }
         });
-        // The journal knows whether something was written.
-        execution.complete(reply, false);
+        // For all other requests, the journal knows whether something was written.
+        execution.complete(reply, isRemembered[0]);
         serveBlocked();
     }
 
@@ -90,8 +95,12 @@ final class LeaderWrites implements CommandRunner {
 
     private void report(RuntimeException failure) {
         if (!WriteMessages.isRefusal(failure)) {
-            LogContext.of(cache.driver().name(), () -> LOG.atError().addKeyValue(LogContext.EVENT, "request-failed").setCause(failure)
-                    .log("A write to a strong key failed on the leader"));
+            LogContext.of(
+                    cache.driver().name(),
+                    () -> LOG.atError()
+                            .addKeyValue(LogContext.EVENT, "request-failed")
+                            .setCause(failure)
+                            .log("A write to a strong key failed on the leader"));
         }
     }
 

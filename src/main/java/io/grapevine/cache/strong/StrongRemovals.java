@@ -1,5 +1,6 @@
 package io.grapevine.cache.strong;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Completer;
 import io.grapevine.cache.EntryWrite;
@@ -43,12 +44,13 @@ final class StrongRemovals implements KeyLeader.Removal {
     }
 
     @Override
-    public void remove(byte[] address) {
+    public void remove(byte[] address, long deadlineMillis) {
         if (problem != null) {
             return;
         }
         pending.incrementAndGet();
-        cache.router().submit(EntryWrite.remove(address, Precondition.NONE).withoutValueInResult(), Completer.EXECUTOR).whenComplete((result, failure) -> {
+        EntryWrite removal = EntryWrite.remove(address, Precondition.NONE).withoutValueInResult();
+        cache.router().submit(removal.as(WriteAttempt.of(deadlineMillis, null)), Completer.EXECUTOR).whenComplete((result, failure) -> {
             if (failure != null) {
                 problem = String.valueOf(failure.getMessage());
             } else if (result.isDone()) {

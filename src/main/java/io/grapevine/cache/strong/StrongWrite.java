@@ -1,5 +1,6 @@
 package io.grapevine.cache.strong;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryWrite;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A write that depends on the present entry is a compare-and-set. This node decides on its own copy, and sends that copy's revision along. If the leader has
  * another one, it replies with its entry, and this node decides again. So a program's functions never have to run on the leader.
+ *
+ * <p>Each request has the idempotency key, also one that only confirms a failed precondition. So a retry gets the reply
+ * to its first attempt, although this node's copy already shows that write.
  */
 final class StrongWrite {
 
@@ -83,7 +87,8 @@ final class StrongWrite {
         } else if (isConfirmed) {
             result.complete(declined);
         } else {
-            send(EntryWrite.check(task.address(), task.needsValue()), WriteMessages.revisionOf(shown), unchanged -> result.complete(declined));
+            send(EntryWrite.check(task.address(), task.needsValue()), WriteMessages.revisionOf(shown),
+                    checked -> result.complete(checked.isDone() ? checked : declined));
         }
     }
 
@@ -95,8 +100,12 @@ final class StrongWrite {
         if (++attempts > MAX_ATTEMPTS) {
             throw new UnavailableException(name() + " was not written, because other clients changed it before each of " + MAX_ATTEMPTS + " attempts");
         }
-        service.submit(WriteMessages.encode(new Forwarded(write, revision, caller)), (outcome, bytes) -> later(() -> {
+        WriteAttempt attempt = task.attempt();
+        // The leader checks it too, unless it is of the previous release.
+        cache.checkDeadline(attempt.deadlineMillis());
+        service.submit(WriteMessages.encode(new Forwarded(write, revision, caller)), attempt, (outcome, bytes) -> later(() -> {
             if (outcome != Outcome.DONE) {
+                attempt.checkNotRefused();
                 throw failure(outcome, write);
             }
             Reply reply = WriteMessages.decodeReply(bytes, write, cache);

@@ -139,6 +139,15 @@ final class WriteMessages {
         return out.toBytes();
     }
 
+    /** For a reply that is remembered under an idempotency key. It has no value, but the digits of a sum follow it. */
+    static byte[] encodeBriefly(Reply reply, EntryWrite write, long nowNanos) {
+        byte[] bytes = encode(reply, write.withoutValueInResult(), nowNanos);
+        if (write.kind != Kind.INCREMENT && write.kind != Kind.BOUNDED_INCREMENT) {
+            return bytes;
+        }
+        return new Output(HEAD_BYTES).raw(bytes, 0, bytes.length).text(reply.result.written().text()).toBytes();
+    }
+
     static byte[] encodeRefusal(RuntimeException failure) {
         return new Output(HEAD_BYTES).u8(VERDICTS.encode(Verdict.REFUSED)).u8(Refusal.of(failure).code).text(isRefusal(failure) ? String.valueOf(failure.getMessage()) : Reason.of(failure)).toBytes();
     }
@@ -160,7 +169,8 @@ final class WriteMessages {
         long leftNanos = in.i64();
         byte[] block = in.bytes();
         if (block.length == 0) {
-            block = StrongEntries.block(cache.driver().map().keyAt(write.address), write.options.contentType(), write.returnsValue ? write.value : NO_VALUE);
+            byte[] value = in.hasMore() ? in.bytes() : write.returnsValue ? write.value : NO_VALUE;
+            block = StrongEntries.block(cache.driver().map().keyAt(write.address), write.options.contentType(), value);
         }
         Entry entry = StrongEntries.of(cache.driver().map()).create(number, timestamp, leftNanos == VersionedEntry.FOREVER ? leftNanos : nanos + leftNanos, block, null);
         return new Reply(verdict, new WriteResult(status, cache.entries().readAlone(entry, nanos), null));

@@ -157,7 +157,11 @@ final class BlobApi {
 
     private static BlobCondition condition(HttpExchange exchange) throws BadRequestException {
         ConditionalHeaders headers = ConditionalHeaders.of(exchange.request().headers());
-        return shown -> headers.allowsVersion(shown == null ? null : shown.version());
+        // The condition runs under the node's lock, where the write gets its timestamp.
+        return shown -> {
+            exchange.checkDeadline();
+            return headers.allowsVersion(shown == null ? null : shown.version());
+        };
     }
 
     static String etag(Blob blob) {

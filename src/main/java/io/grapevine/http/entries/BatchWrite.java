@@ -1,6 +1,7 @@
 package io.grapevine.http.entries;
 
 import io.grapevine.access.Permission;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
@@ -32,6 +33,8 @@ final class BatchWrite {
 
     private final List<WriteResult> written = new ArrayList<>();
     private int pendingCount;
+    /** Whether a retry would make one of the writes again, in spite of an idempotency key. */
+    private boolean hasForgottenWrite;
 
     BatchWrite(
             HttpExchange exchange,
@@ -47,6 +50,7 @@ final class BatchWrite {
     }
 
     void begin() {
+        exchange.checkDeadline();
         List<BatchItem> accepted = BatchApi.permitted(exchange, items, Permission.WRITE, results).stream()
                 .filter(this::accepts)
                 .toList();
@@ -86,7 +90,7 @@ final class BatchWrite {
         EntryWrite write = exchange.route() == Route.BATCH_PUT
                 ? EntryWrite.put(item.key, item.value, item.options)
                 : EntryWrite.remove(item.key, item.conditions.precondition());
-        return write.withoutValueInResult();
+        return write.withoutValueInResult().as(exchange.attempt().ofItem(item.index));
     }
 
     private void writeHere(BatchItem item) {
@@ -95,6 +99,7 @@ final class BatchWrite {
             if (result == null) {
                 forLeader.add(item);
             } else {
+                hasForgottenWrite |= result.isDone();
                 onResult(item, result);
             }
         } catch (RuntimeException e) {
@@ -106,11 +111,13 @@ final class BatchWrite {
         Executor executor = exchange.executor();
         pendingCount = forLeader.size() + 1;
         for (BatchItem item : forLeader) {
-            var submitted = cache.router().submit(writeOf(item), executor);
+            EntryWrite write = writeOf(item);
+            var submitted = cache.router().submit(write, executor);
             exchange.memory().pin();
             submitted.whenComplete((result, failure) -> exchange.runGuarded(() -> {
                 exchange.memory().unpin();
                 if (failure == null) {
+                    hasForgottenWrite |= result.isDone() && !write.attempt.isRemembered();
                     onResult(item, result);
                 } else {
                     onFailure(item, failure);
@@ -146,6 +153,9 @@ final class BatchWrite {
     private void countDown() {
         if (--pendingCount > 0) {
             return;
+        }
+        if (!hasForgottenWrite) {
+            exchange.attempt().onVerdict(WriteAttempt.Verdict.REMEMBERED);
         }
         if (asked == null) {
             results.send();

@@ -122,7 +122,7 @@ public final class KeyListApi {
             return;
         }
         exchange.whenPrefixesKnown(() -> {
-            PrefixRemoval scan = cache.scans().removePrefix(database, prefix);
+            PrefixRemoval scan = cache.scans().removePrefix(database, prefix, exchange.deadlineMillis());
             scans.start(exchange, scan, false, () -> exchange.answer(200, MediaType.JSON, "{\"removed\":" + scan.removedCount() + "}"));
         });
     }

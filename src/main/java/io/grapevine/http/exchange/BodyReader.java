@@ -211,7 +211,11 @@ public final class BodyReader {
                 long length = pieces.length();
                 exchange.memory().hold(length <= BufferBudget.FREE_BYTES ? 0 : COPIES * length);
                 stopReading();
-                exchange.runGuarded(() -> whole.accept(pieces.take()));
+                exchange.runGuarded(() -> {
+                    byte[] body = pieces.take();
+                    exchange.onBody(body);
+                    whole.accept(body);
+                });
             }
         }
 

@@ -86,7 +86,7 @@ public final class ConsistentRequests {
             exchange.skipSync();
         }
         exchange.whenPrefixesKnown(() -> run(exchange, asked, write.address, false, request -> {
-            WriteResult merged = cache.router().tryHere(owner, write);
+            WriteResult merged = cache.router().tryHere(owner, write.as(exchange.attempt()));
             return merged != null ? () -> then.accept(merged) : () -> exchange.write(KeyOwner.STRONG, write, then);
         }));
     }

@@ -3,8 +3,11 @@ package io.grapevine.http.exchange;
 import io.grapevine.access.Caller;
 import io.grapevine.access.ClientCount;
 import io.grapevine.base.CacheFullException;
+import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.LogUnavailableException;
+import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.base.UnreadableValueException;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
@@ -28,6 +31,7 @@ import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.ResponseBody;
+import io.grapevine.http.syntax.RetryHeaders;
 import io.grapevine.http.syntax.UntrustedContent;
 import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.node.Staleness;
@@ -71,6 +75,10 @@ public final class HttpExchange {
     private final ExchangeMemory memory = new ExchangeMemory(this);
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
+    private RetryHeaders retryHeaders = RetryHeaders.NONE;
+    private long bodyHash = RequestFingerprint.NO_BODY;
+    /** Null until a handler asks for it. */
+    private @Nullable WriteAttempt attempt;
     private boolean continued;
     /** Whether the request has written, so that its response has to pass the {@link ReplyGate}. */
     private boolean hasWritten;
@@ -332,6 +340,39 @@ public final class HttpExchange {
 
     // ---- writes
 
+    public void setRetryHeaders(RetryHeaders headers) {
+        retryHeaders = headers;
+    }
+
+    /** The whole body has arrived, which may have taken until after the deadline. */
+    void onBody(byte[] body) {
+        checkDeadline();
+        if (retryHeaders.idempotencyKey() != null) {
+            bodyHash = RequestFingerprint.ofBody(body);
+        }
+    }
+
+    /** As in {@link WriteAttempt}. A read has none. */
+    public long deadlineMillis() {
+        return retryHeaders.deadlineMillis();
+    }
+
+    /** @throws RefusedAttemptException if the request is a write whose deadline has passed */
+    public void checkDeadline() {
+        loop.cache().checkDeadline(deadlineMillis());
+    }
+
+    /** The deadline and the idempotency key of the request. To be called after its body was read. */
+    public WriteAttempt attempt() {
+        if (attempt == null) {
+            String key = retryHeaders.idempotencyKey();
+            String owner = caller == null || caller.isAnonymous() ? "" : caller.name();
+            attempt = WriteAttempt.of(deadlineMillis(),
+                    key == null ? null : IdempotencyKey.of(owner, key, RequestFingerprint.of(request, bodyHash)));
+        }
+        return attempt;
+    }
+
     /** Reports a write that a service has made for this request outside of its {@linkplain #runGuarded steps}. */
     public void onWritten() {
         hasWritten = true;
@@ -372,13 +413,14 @@ public final class HttpExchange {
             return;
         }
         WriteRouter router = loop.cache().router();
-        WriteResult merged = router.tryHere(owner, write);
+        EntryWrite attempted = write.as(attempt());
+        WriteResult merged = router.tryHere(owner, attempted);
         if (merged != null) {
             then.accept(merged);
             return;
         }
         memory.pin();
-        router.submit(write, executor()).whenComplete((result, failure) -> {
+        router.submit(attempted, executor()).whenComplete((result, failure) -> {
             memory.unpin();
             if (failure != null) {
                 fail(failure);
@@ -523,9 +565,9 @@ public final class HttpExchange {
             response().headers().clear();
         }
         String detail = status == 500 ? FAILED : String.valueOf(failure.getMessage());
-        if (failure instanceof UnavailableException) {
+        if (failure instanceof UnavailableException || failure instanceof RefusedAttemptException && status == 503) {
             header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(status, detail);
-        } else if (status == 501 || status == 504) {
+        } else if (status == 422 || status == 501 || status == 504) {
             refuseWithReason(status, detail);
         } else {
             refuse(status, detail);
@@ -539,6 +581,7 @@ public final class HttpExchange {
                 : failure instanceof PatchException refused ? (refused.isTooLarge() ? 413 : 409)
                 : failure instanceof UnreadableValueException ? 501
                 : failure instanceof UnavailableException || failure instanceof LogUnavailableException ? 503
+                : failure instanceof RefusedAttemptException attempt ? (attempt.isRetryable() ? 503 : 422)
                 : failure instanceof OutcomeUnknownException ? 504
                 : failure instanceof CacheFullException ? 507
                 : 500;
@@ -605,6 +648,9 @@ public final class HttpExchange {
         long nanos = loop.cache().nanos() - begunNanos;
         loop.meters().onAnswered(route, request.method(), status, nanos, 1);
         loop.watch().onAnswered(this, nanos);
+        if (status < 400 && retryHeaders.idempotencyKey() != null && (attempt == null || !attempt.isRemembered())) {
+            loop.onIdempotencyKeyIgnored();
+        }
         if (status < 400 && route.isForData()) {
             count();
         }

@@ -50,6 +50,7 @@ public final class HttpLoop {
     private final LogThrottle tooLarge = new LogThrottle(LOG_EVERY_NANOS);
     private final LogThrottle cut = new LogThrottle(LOG_EVERY_NANOS);
     private AsciiString date;
+    private Runnable ignoredKeyListener = () -> {};
 
     public HttpLoop(Vertx vertx, HttpService service, HttpSettings settings) {
         this.vertx = vertx;
@@ -118,6 +119,15 @@ public final class HttpLoop {
 
     public RequestWatch watch() {
         return watch;
+    }
+
+    public void setIgnoredKeyListener(Runnable listener) {
+        ignoredKeyListener = listener;
+    }
+
+    /** Reports a write whose {@code Idempotency-Key} has had no effect. */
+    public void onIdempotencyKeyIgnored() {
+        ignoredKeyListener.run();
     }
 
     /** Logs that a request failed because of an error in the node. */

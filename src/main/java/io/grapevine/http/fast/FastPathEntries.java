@@ -203,6 +203,9 @@ public final class FastPathEntries {
             encoder.contentLength(0);
         }
         encoder.end();
+        if (put.hasIdempotencyKey()) {
+            loop.onIdempotencyKeyIgnored();
+        }
         count(HttpMethod.PUT, created ? 201 : 204, nanos - put.sinceNanos(), 1);
         return encoder;
     }

@@ -1,10 +1,12 @@
 package io.grapevine.http.fast;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.ReprDigest;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.RequestHead;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.http.syntax.RetryHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -31,7 +33,7 @@ final class FastPathFilter {
             ConsistencyHeaders.READ, ReprDigest.WANTED,
             HttpHeaderNames.IF_UNMODIFIED_SINCE));
 
-    /** The headers of a plain request whose values decide how it is answered, besides {@code Content-Length}. */
+    /** The headers of a plain request whose values decide how it is answered, besides the {@link VaryingValues}. */
     private static final List<AsciiString> READ_HEADERS = List.of(
             HttpHeaderNames.HOST,
             HttpHeaderNames.CONNECTION,
@@ -41,6 +43,8 @@ final class FastPathFilter {
     /** The last Host header that was found valid: most connections always send the same one. */
     private AsciiString host = AsciiString.EMPTY_STRING;
     private @Nullable CharSequence authorization;
+    private long deadlineMillis;
+    private boolean hasIdempotencyKey;
 
     /** Whether the response to a plain request depends on the value of this header. */
     static boolean readsValueOf(AsciiString name) {
@@ -87,9 +91,20 @@ final class FastPathFilter {
         return authorization;
     }
 
+    /** The deadline of the last plain request, as in {@link WriteAttempt}. */
+    long deadlineMillis() {
+        return deadlineMillis;
+    }
+
+    boolean hasIdempotencyKey() {
+        return hasIdempotencyKey;
+    }
+
     private boolean isPlain(HttpHeaders headers) {
         int hosts = 0;
         authorization = null;
+        deadlineMillis = WriteAttempt.NO_DEADLINE;
+        hasIdempotencyKey = false;
         Iterator<Map.Entry<CharSequence, CharSequence>> all = headers.iteratorCharSequence();
         while (all.hasNext()) {
             Map.Entry<CharSequence, CharSequence> header = all.next();
@@ -112,6 +127,17 @@ final class FastPathFilter {
                     return false;
                 }
                 authorization = header.getValue();
+            } else if (RetryHeaders.DEADLINE.contentEqualsIgnoreCase(name)) {
+                boolean isFirst = deadlineMillis == WriteAttempt.NO_DEADLINE;
+                deadlineMillis = RetryHeaders.parseDeadline(header.getValue());
+                if (!isFirst || deadlineMillis == RetryHeaders.MALFORMED) {
+                    return false;
+                }
+            } else if (RetryHeaders.IDEMPOTENCY_KEY.contentEqualsIgnoreCase(name)) {
+                if (hasIdempotencyKey || !RetryHeaders.isKey(header.getValue())) {
+                    return false;
+                }
+                hasIdempotencyKey = true;
             }
             for (AsciiString special : SPECIAL[length]) {
                 if (special.contentEqualsIgnoreCase(name)) {

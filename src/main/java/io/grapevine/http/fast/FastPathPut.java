@@ -1,9 +1,13 @@
 package io.grapevine.http.fast;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.Put;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.http.syntax.RetryHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
+import io.netty.util.AsciiString;
+import java.math.BigDecimal;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +17,10 @@ final class FastPathPut extends Put {
     private final Function<byte[], HttpRequest> request;
     private final long sinceNanos;
     private @Nullable String caller;
+    private long deadlineMillis = WriteAttempt.NO_DEADLINE;
+    private boolean hasIdempotencyKey;
+    /** Null if the request that {@link #request} returns has the right one. */
+    private @Nullable AsciiString idempotencyKey;
 
     /**
      * @param request returns the request for a key, if Vert.x has to handle it
@@ -36,10 +44,40 @@ final class FastPathPut extends Put {
         return caller;
     }
 
+    /** Takes the {@link RetryHeaders} of the decoded request that the filter has accepted last. */
+    void takeRetryHeaders(FastPathFilter filter) {
+        deadlineMillis = filter.deadlineMillis();
+        hasIdempotencyKey = filter.hasIdempotencyKey();
+    }
+
+    /** The same for a request that was not decoded. Returns false if one of them is malformed. */
+    boolean takeRetryHeaders(PutTemplate template, KnownHead.Body body) {
+        deadlineMillis = body.deadline == null ? template.deadlineMillis() : RetryHeaders.parseDeadline(body.deadline);
+        hasIdempotencyKey = template.hasIdempotencyKey();
+        // A copy, because other requests reuse the bytes.
+        idempotencyKey = body.idempotencyKey == null ? null : new AsciiString(body.idempotencyKey.toByteArray(), false);
+        return deadlineMillis != RetryHeaders.MALFORMED && (idempotencyKey == null || RetryHeaders.isKey(idempotencyKey));
+    }
+
+    @Override
+    public long deadlineMillis() {
+        return deadlineMillis;
+    }
+
+    boolean hasIdempotencyKey() {
+        return hasIdempotencyKey;
+    }
+
     HttpRequest request() {
         HttpRequest head = request.apply(key());
-        // A template has the length of an earlier body.
+        // A template has the length, the deadline and the idempotency key of an earlier request.
         HttpUtil.setContentLength(head, value().length);
+        if (deadlineMillis != WriteAttempt.NO_DEADLINE) {
+            head.headers().set(RetryHeaders.DEADLINE, BigDecimal.valueOf(deadlineMillis, 3).toPlainString());
+        }
+        if (idempotencyKey != null) {
+            head.headers().set(RetryHeaders.IDEMPOTENCY_KEY, idempotencyKey);
+        }
         return head;
     }
 

@@ -2,6 +2,8 @@ package io.grapevine.http.fast;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.http.syntax.RetryHeaders;
+import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +27,13 @@ final class KnownHead {
     /** A body whose length has more digits does not fit into the buffer of {@link RepeatedRequests}. */
     private static final int MAX_LENGTH_DIGITS = 4;
 
-    /** Where the body of a request is, among the bytes that have arrived. */
+    /** Where the body of a request is, among the bytes that have arrived, and which values of its head differ. */
     static final class Body {
         int from;
         int length;
+        /** The values of {@link RetryHeaders}; null if they are as in the known head. They share the arrived bytes. */
+        @Nullable AsciiString deadline;
+        @Nullable AsciiString idempotencyKey;
     }
 
     static {
@@ -105,6 +110,8 @@ final class KnownHead {
             return false;
         }
         body.length = bodyBytes;
+        body.deadline = null;
+        body.idempotencyKey = null;
         int known = 0;
         int at = keyTo;
         while (true) {
@@ -121,10 +128,25 @@ final class KnownHead {
             int valueFrom = at + value.from() - known;
             at = printableEnd(all, at + equal, to);
             known = value.to();
-            if (value.isLength()) {
-                body.length = parseLength(all, valueFrom, at);
+            switch (value.kind()) {
+                case LENGTH -> body.length = parseLength(all, valueFrom, at);
+                case DEADLINE -> body.deadline = trimmed(all, valueFrom, at);
+                case IDEMPOTENCY_KEY -> body.idempotencyKey = trimmed(all, valueFrom, at);
+                case UNREAD -> {}
             }
         }
+    }
+
+    private static AsciiString trimmed(byte[] all, int from, int to) {
+        int start = from;
+        int end = to;
+        while (start < end && all[start] == ' ') {
+            start++;
+        }
+        while (end > start && all[end - 1] == ' ') {
+            end--;
+        }
+        return new AsciiString(all, start, end - start, false);
     }
 
     private static int printableEnd(byte[] all, int from, int to) {

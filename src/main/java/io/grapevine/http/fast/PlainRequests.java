@@ -79,6 +79,9 @@ final class PlainRequests {
         int length = body.content().readableBytes();
         boolean isGet = FastPathEntries.isGet(head);
         FastPathPut put = isGet ? null : loop.entries().put(head, key, body.content());
+        if (put != null) {
+            put.takeRetryHeaders(filter);
+        }
         boolean isAnswered =
                 isGet ? length == 0 && tryGet(loop, key, authorization) : tryPut(loop, key, authorization, put);
         if (isAnswered && decoder != null) {
@@ -116,7 +119,7 @@ final class PlainRequests {
             return loop != null && tryGet(loop, key, head.authorization());
         }
         FastPathPut put = loop.entries().put(template, key, bytes, body.from, body.length);
-        return tryPut(loop, key, head.authorization(), put);
+        return put != null && put.takeRetryHeaders(template, body) && tryPut(loop, key, head.authorization(), put);
     }
 
     /** Has to follow each {@link #begin}. */

@@ -1,7 +1,9 @@
 package io.grapevine.http.fast;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.http.syntax.RetryHeaders;
 import io.netty.handler.codec.http.DefaultHttpRequest;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
@@ -16,11 +18,25 @@ final class PutTemplate implements Function<byte[], HttpRequest> {
     /** A copy, because Vert.x may get the request and change its headers. */
     private final HttpHeaders headers;
     private final WriteOptions options;
+    private final long deadlineMillis;
+    private final boolean hasIdempotencyKey;
 
     PutTemplate(HttpRequest like, WriteOptions options) {
         this.like = like;
         this.headers = like.headers().copy();
         this.options = options;
+        String deadline = headers.get(RetryHeaders.DEADLINE);
+        this.deadlineMillis = deadline == null ? WriteAttempt.NO_DEADLINE : RetryHeaders.parseDeadline(deadline);
+        this.hasIdempotencyKey = headers.contains(RetryHeaders.IDEMPOTENCY_KEY);
+    }
+
+    /** That of the first put. Each later one may have another. */
+    long deadlineMillis() {
+        return deadlineMillis;
+    }
+
+    boolean hasIdempotencyKey() {
+        return hasIdempotencyKey;
     }
 
     WriteOptions options() {

@@ -12,6 +12,7 @@ import io.grapevine.http.syntax.Field;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
 import io.grapevine.http.syntax.RequestTarget;
+import io.grapevine.http.syntax.RetryHeaders;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
@@ -35,6 +36,7 @@ public final class InputGuard {
     private final HttpLoop loop;
     private final LongAdder ignoredCount;
     private final ThrottledLog log;
+    private boolean hasLoggedKey;
 
     /** @param ignoredCount counts the writes that ran although they had an unknown parameter */
     public InputGuard(HttpLoop loop, LongAdder ignoredCount) {
@@ -55,6 +57,7 @@ public final class InputGuard {
         boolean changes = route.changes(request.method()) && route != Route.ROOT;
         if (changes) {
             checkPreconditions(exchange, operation);
+            exchange.setRetryHeaders(RetryHeaders.of(request.headers()));
         }
         // The query of a Redis command has its arguments.
         String query = route.api() == Api.REDIS ? null : RequestTarget.query(request.uri());
@@ -74,7 +77,19 @@ public final class InputGuard {
                         accepted.run();
                     }));
         } else {
+            exchange.checkDeadline();
             accepted.run();
+        }
+    }
+
+    /** Counts a write that a retry would make again. Clients may send the header with every write, so it is logged once. */
+    public void onIdempotencyKeyIgnored() {
+        ignoredCount.increment();
+        if (!hasLoggedKey) {
+            hasLoggedKey = true;
+            new ThrottledLog(loop.service().cluster().nodeName(), "parameter-ignored", "ignored")
+                    .report("An HTTP client sent Idempotency-Key with a write on which it has no effect, such as one to"
+                            + " a merged key, so a retry runs again. Further such writes are only counted");
         }
     }
 

@@ -110,6 +110,7 @@ final class RedisApi {
     private void run(
             HttpExchange exchange, int database, RedisRequest request, boolean isBase64,
             @Nullable SyncToken session) {
+        exchange.checkDeadline();
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Channel connection = exchange.channel();

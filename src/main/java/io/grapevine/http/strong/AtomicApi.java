@@ -72,9 +72,9 @@ final class AtomicApi {
         if (NativeApi.refuseEncoded(exchange)) {
             return;
         }
-        AtomicMap keys = requests.keys(exchange);
-        loop.bodies().read(exchange, AtomicMap.MAX_VALUE_BYTES, TOO_LONG, value ->
-                AtomicRequests.whenDone(exchange, keys.put(key, value, contentType, condition), result -> answerWrite(exchange, result)));
+        loop.bodies().read(exchange, AtomicMap.MAX_VALUE_BYTES, TOO_LONG, value -> exchange.runGuarded(() ->
+                AtomicRequests.whenDone(exchange, requests.keys(exchange).put(key, value, contentType, condition),
+                        result -> answerWrite(exchange, result))));
     }
 
     private void add(HttpExchange exchange, String key) throws BadRequestException {

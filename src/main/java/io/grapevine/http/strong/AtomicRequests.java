@@ -1,5 +1,6 @@
 package io.grapevine.http.strong;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.AtomicKeys;
 import io.grapevine.cache.AtomicMap;
 import io.grapevine.cache.ByteKeyCache;
@@ -39,15 +40,15 @@ final class AtomicRequests {
         return key;
     }
 
-    /** The atomic keys, whose results arrive on this event loop. */
+    /** The atomic keys, whose results arrive on this event loop. To be called after the body was read. */
     AtomicMap keys(HttpExchange exchange) throws BadRequestException {
         long waitNanos = ConsistencyHeaders.waitNanos(exchange);
-        return AtomicKeys.of(cache).map(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), executor());
+        return AtomicKeys.of(cache).map(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), exchange.attempt(), executor());
     }
 
-    Locks locks(HttpExchange exchange) throws BadRequestException {
+    Locks locks(HttpExchange exchange, WriteAttempt attempt) throws BadRequestException {
         long waitNanos = ConsistencyHeaders.waitNanos(exchange);
-        return AtomicKeys.of(cache).locks(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), executor());
+        return AtomicKeys.of(cache).locks(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), attempt, executor());
     }
 
     private Executor executor() {
@@ -83,6 +84,7 @@ final class AtomicRequests {
     }
 
     private static void refuseUnavailable(HttpExchange exchange, @Nullable String problem) {
+        exchange.attempt().checkNotRefused();
         exchange.header(HttpHeaders.RETRY_AFTER, "1");
         // A problem with a second sentence already says what to do.
         String advice = problem != null && problem.contains(". ") ? "" : "; retry later, or ask another node";

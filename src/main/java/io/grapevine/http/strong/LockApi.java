@@ -1,6 +1,7 @@
 package io.grapevine.http.strong;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.LockHolder;
 import io.grapevine.cache.LockPage;
 import io.grapevine.cache.LockResult;
@@ -39,14 +40,19 @@ final class LockApi {
 
     void onLock(HttpExchange exchange) throws BadRequestException {
         String name = AtomicRequests.key(exchange);
-        Locks locks = requests.locks(exchange);
         Query query = exchange.query();
         HttpMethod method = exchange.method();
+        // A repeated renewal has to run again, because its client counts the ttl from the last attempt.
+        WriteAttempt attempt = method == HttpMethod.PUT ? exchange.attempt().withoutKey() : exchange.attempt();
+        Locks locks = requests.locks(exchange, attempt);
         if (method == HttpMethod.POST) {
             acquire(exchange, locks, name, query);
         } else if (method == HttpMethod.PUT) {
             Duration ttl = ttl(query);
-            AtomicRequests.whenDone(exchange, locks.renew(name, token(query), ttl), result -> answer(exchange, name, result));
+            AtomicRequests.whenDone(exchange, locks.renew(name, token(query), ttl), result -> {
+                attempt.checkNotRefused();
+                answer(exchange, name, result);
+            });
         } else if (method == HttpMethod.DELETE) {
             AtomicRequests.whenDone(exchange, locks.release(name, token(query)), result -> answer(exchange, name, result));
         } else {
@@ -64,7 +70,7 @@ final class LockApi {
         byte[] prefix = query.key("prefix");
         byte[] after = query.key("after");
         int limit = query.limit();
-        Locks locks = requests.locks(exchange);
+        Locks locks = requests.locks(exchange, WriteAttempt.PLAIN);
         // There may be many.
         loop.vertx().executeBlocking(() -> Optional.ofNullable(locks.list(prefix, after, limit)), false)
                 .onSuccess(page -> exchange.runGuarded(() -> {
@@ -77,7 +83,7 @@ final class LockApi {
                 .onFailure(exchange::fail);
     }
 
-    private static void acquire(HttpExchange exchange, Locks locks, String name, Query query) throws BadRequestException {
+    private void acquire(HttpExchange exchange, Locks locks, String name, Query query) throws BadRequestException {
         String holder = query.value("holder");
         if (holder != null && holder.getBytes(StandardCharsets.UTF_8).length > LockHolder.MAX_NAME_BYTES) {
             throw new BadRequestException("holder", "holder has " + holder.getBytes(StandardCharsets.UTF_8).length + " bytes; allowed: at most "
@@ -86,12 +92,15 @@ final class LockApi {
         Duration wait = Duration.ofNanos(ConsistencyHeaders.waitNanos(exchange));
         CompletableFuture<LockResult> result = locks.acquire(name, holder == null ? "" : holder, ttl(query), wait);
         exchange.response().closeHandler(closed -> result.cancel(false));
+        Locks plain = requests.locks(exchange, WriteAttempt.PLAIN);
         result.whenComplete((acquired, failure) -> {
             boolean gone = exchange.isClosed() || hasClosedItsSide(exchange);
-            if (failure == null && gone && acquired.status() == LockResult.Status.ACQUIRED) {
-                locks.release(name, acquired.held().token());
+            // A retry can get a grant that is remembered, or already has it.
+            boolean isKept = exchange.attempt().isRemembered();
+            if (failure == null && gone && !isKept && acquired.status() == LockResult.Status.ACQUIRED) {
+                plain.release(name, acquired.held().token());
             }
-            if (gone) {
+            if (gone && (!isKept || failure != null)) {
                 exchange.refuse(409, "the client closed its side of the connection, so it does not get the lock");
             } else {
                 AtomicRequests.whenDone(exchange, result, done -> answer(exchange, name, done));
@@ -153,6 +162,9 @@ final class LockApi {
             case NOT_HELD -> {
                 if (reads) {
                     exchange.refuse(404, "nobody holds this lock");
+                } else if (exchange.method() == HttpMethod.POST) {
+                    exchange.refuse(409, "an earlier request with this Idempotency-Key got the lock, and has released or"
+                            + " lost it since; allowed: a new key");
                 } else {
                     exchange.refuse(409, "the lock is not held with this token: it was released, or is lost because it was not renewed in time");
                 }

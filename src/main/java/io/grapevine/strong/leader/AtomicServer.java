@@ -110,6 +110,10 @@ public final class AtomicServer implements CommandRunner {
     }
 
     private void execute(Now now, AtomicRequest request, Execution execution) {
+        // The request may have waited for the turn of another client.
+        if (!execution.admit()) {
+            return;
+        }
         Operation operation = request.operation();
         AtomicReply reply;
         if (!isServing()) {
@@ -119,7 +123,17 @@ public final class AtomicServer implements CommandRunner {
         } else {
             reply = new AtomicReply(operation.isOfLock() ? onLock(now, operation) : onKey(now, operation), false);
         }
+        if (execution.hasIdempotencyKey() && operation instanceof Operation.Put) {
+            reply = new AtomicReply(withoutValue(reply.outcome()), false);
+        }
         execution.complete(AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome()));
+    }
+
+    /** The response to a put has only the version. */
+    private static Outcome withoutValue(Outcome outcome) {
+        AtomicEntry entry = outcome.entry();
+        AtomicEntry version = entry == null ? null : new AtomicEntry(entry.version(), Bytes.EMPTY, Bytes.EMPTY);
+        return new Outcome(outcome.status(), version, null, outcome.created());
     }
 
     private Outcome onLock(Now now, Operation operation) {

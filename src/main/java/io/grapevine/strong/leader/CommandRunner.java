@@ -16,6 +16,20 @@ public interface CommandRunner {
         void complete(byte[] replies, boolean hasWritten);
 
         /**
+         * Checks the deadline and the idempotency key again, for a request that has waited since it began.
+         *
+         * @return false if that has ended the request, which must then do nothing
+         */
+        default boolean admit() {
+            return true;
+        }
+
+        /** Whether the replies are kept for a minute if the request writes, so that they must not contain a value. */
+        default boolean hasIdempotencyKey() {
+            return false;
+        }
+
+        /**
          * Runs a command. Its messages and its writes to merged keys are held back until its record commits.
          *
          * @return false if the command has written more than so many bytes, and was undone

@@ -85,7 +85,8 @@ public final class Leader {
         this.sideEffects = new SideEffects(host.staging(), hooks::wake);
         this.journal = new Journal(now, state, raft, absences, sideEffects);
         this.runner = new AtomicServer(host, settings, state, peers, hooks, group, raft, journal);
-        this.requests = new RequestServer(state, journal, sideEffects, () -> runner, host::now, hooks::send, mailbox);
+        this.requests = new RequestServer(state, journal, new Retries(host, state.idempotency(), journal), sideEffects,
+                () -> runner, host::now, hooks::send, mailbox);
         this.autopilot = new Autopilot(host, settings, mailbox, peers, group, self, raft);
         this.admission = new Admission(settings, peers, host.clock(), group);
         this.prefixes = new PrefixChanges(host, settings, state, peers, hooks, journal, () -> requests.reject(any -> true));

@@ -1,8 +1,10 @@
 package io.grapevine.strong.leader;
 
+import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteAttempt.Verdict;
 import io.grapevine.node.strong.WriteStaging;
 import io.grapevine.strong.state.ReplyTable;
 import io.grapevine.strong.state.StrongState;
@@ -44,6 +46,7 @@ final class RequestServer {
 
     private final StrongState state;
     private final Journal journal;
+    private final Retries retries;
     private final SideEffects sideEffects;
     private final Supplier<CommandRunner> runner;
     private final Supplier<Now> time;
@@ -65,10 +68,11 @@ final class RequestServer {
     /** The request that is running, or whose commands have thrown. */
     private @Nullable Running executing;
 
-    RequestServer(StrongState state, Journal journal, SideEffects sideEffects, Supplier<CommandRunner> runner, Supplier<Now> time,
-            BiConsumer<Origin, Answer> answers, Mailbox mailbox) {
+    RequestServer(StrongState state, Journal journal, Retries retries, SideEffects sideEffects,
+            Supplier<CommandRunner> runner, Supplier<Now> time, BiConsumer<Origin, Answer> answers, Mailbox mailbox) {
         this.state = state;
         this.journal = journal;
+        this.retries = retries;
         this.sideEffects = sideEffects;
         this.runner = runner;
         this.time = time;
@@ -92,7 +96,8 @@ final class RequestServer {
         Answer earlier = row != null && replies == null ? released.get(request.slot()) : null;
         replies = earlier != null && earlier.number() == request.number() ? earlier.replies() : replies;
         if (replies != null) {
-            answers.accept(from, Answer.to(request, Outcome.DONE, state.index(), replies));
+            Verdict verdict = retries.rowOf(request) == null ? Verdict.NONE : Verdict.REMEMBERED;
+            answers.accept(from, Answer.to(request, Outcome.DONE, state.index(), replies).with(verdict));
         } else if (row == null ? request.sinceNumber() > 0 && state.replies().mayHaveForgotten(request.sinceNumber()) : row.number() >= request.number()) {
             answers.accept(from, Answer.to(request, Outcome.UNKNOWN, 0, Payload.EMPTY));
         } else if (!request.mayRun()) {
@@ -191,9 +196,32 @@ final class RequestServer {
             }
             if (request.commands().size() == 0) {
                 complete(Payload.EMPTY.bytes(), false);
-            } else {
+            } else if (admit()) {
                 runner.get().run(request.commands().bytes(), this);
             }
+        }
+
+        @Override
+        public boolean admit() {
+            Verdict verdict = retries.judge(request);
+            if (verdict == Verdict.NONE) {
+                return true;
+            }
+            unblock();
+            boolean isReplayed = verdict == Verdict.REPLAYED;
+            Payload replies = isReplayed ? Objects.requireNonNull(retries.rowOf(request)).replies() : Payload.EMPTY;
+            // The first attempt may not be committed yet, and another leader may know of one that this node lacks.
+            journal.whenCommitted(time.get(), () -> {
+                open.remove(request.slot(), this);
+                Outcome outcome = isReplayed ? Outcome.DONE : Outcome.NOT_RUN;
+                answers.accept(sender, Answer.to(request, outcome, state.index(), replies).with(verdict));
+            });
+            return false;
+        }
+
+        @Override
+        public boolean hasIdempotencyKey() {
+            return request.idempotencyKey() != null;
         }
 
         @Override
@@ -207,6 +235,10 @@ final class RequestServer {
             } else if (hasWritten || !wasBlocked && journal.changeCount() != changesBefore) {
                 journal.remember(request.slot(), request.number(), replies);
             }
+            IdempotencyKey key = hasWritten ? request.idempotencyKey() : null;
+            if (key != null) {
+                retries.remember(key, replies);
+            }
             long longBytes = replies.size() > LONG_REPLY_BYTES ? replies.size() : 0;
             countUncommitted(longBytes);
             Runnable answer = () -> {
@@ -216,7 +248,7 @@ final class RequestServer {
                 if (hasSideEffects && longBytes == 0) {
                     released.put(request.slot(), done);
                 }
-                answers.accept(sender, done);
+                answers.accept(sender, key == null ? done : done.with(Verdict.REMEMBERED));
             };
             journal.whenCommitted(time.get(), hasSideEffects ? () -> sideEffects.whenReplicated(answer) : answer);
         }

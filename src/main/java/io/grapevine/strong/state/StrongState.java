@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StrongState {
 
-    /** How much the recent records may take, and the remembered replies. */
+    /** How much the recent records may take, the remembered replies, and the idempotency keys, each. */
     private static final long MAX_BUFFER_BYTES = 16 << 20;
     private static final long MIN_BUFFER_BYTES = 256 << 10;
     private static final int SWEPT_PER_SLICE = 4_096;
@@ -50,6 +50,7 @@ public final class StrongState {
     private final StrongEntries entries;
     private final List<String> configured;
     private final ReplyTable replies;
+    private final IdempotencyTable idempotency;
     private final RecentRecords recent;
     private final List<StateScan> scans = new ArrayList<>();
     private final Runnable onPrefixes;
@@ -78,6 +79,7 @@ public final class StrongState {
         this.entries = StrongEntries.of(map);
         this.configured = configured;
         this.replies = new ReplyTable(bufferBytes);
+        this.idempotency = new IdempotencyTable(bufferBytes);
         this.recent = new RecentRecords(bufferBytes);
         this.onPrefixes = onPrefixes;
         entries.setRemovalObserver(this::onEntryGone);
@@ -90,6 +92,10 @@ public final class StrongState {
 
     public ReplyTable replies() {
         return replies;
+    }
+
+    public IdempotencyTable idempotency() {
+        return idempotency;
     }
 
     /** Another object after a whole state was loaded. */
@@ -136,7 +142,7 @@ public final class StrongState {
 
     /** What its entries, atomic keys, locks and replies weigh. A file of them is about as large, or smaller. */
     public long bytes() {
-        return entries.bytes() + atomic.bytes() + replies.bytes();
+        return entries.bytes() + atomic.bytes() + replies.bytes() + idempotency.bytes();
     }
 
     /** How many strong keys, atomic keys and locks it has. */
@@ -214,6 +220,7 @@ public final class StrongState {
             entries.remove(now, Objects.requireNonNull(entries.get(numbers.removeLast())), RemovalCause.REMOVED);
         }
         atomic = new AtomicTable();
+        idempotency.clear();
     }
 
     /** Keeps the state and its position, but no longer as one to which the records of its group can be applied. */
@@ -249,7 +256,7 @@ public final class StrongState {
             version += kind == Effects.LAST_NUMBER || kind == Effects.REPLY || kind == AtomicEffect.KIND ? 0 : 1;
             switch (kind) {
                 case Effects.LAST_NUMBER -> lastNumber = in.i64();
-                case Effects.REPLY -> replies.put(ReplyTable.Row.read(in));
+                case Effects.REPLY -> remember(ReplyTable.Row.read(in), record);
                 case Effects.ANCESTRY -> ancestry = Ancestry.read(in);
                 case Effects.PREFIXES -> changePrefixes(now, PrefixSet.read(in), in.origin());
                 case AtomicEffect.KIND -> apply(now, AtomicEffect.read(in));
@@ -273,8 +280,16 @@ public final class StrongState {
         version += changeCount;
         writeCount += changeCount;
         lastNumber = number;
-        rows.forEach(replies::put);
+        rows.forEach(row -> remember(row, record));
         onApplied(index, record);
+    }
+
+    private void remember(ReplyTable.Row row, LogRecord record) {
+        if (row.slot().equals(IdempotencyTable.CARRIER)) {
+            idempotency.add(Objects.requireNonNull(row.replies()), record.bornNanos());
+        } else {
+            replies.put(row);
+        }
     }
 
     /** The log is committed up to this index, and the rest of it changed only the voters. */
@@ -396,7 +411,11 @@ public final class StrongState {
             ancestry.write(out);
             out.i64(writeCount);
             // A snapshot leaves it out, because it may be restored into another cluster.
-            if (withReplies && hasHadThreeVoters) {
+            boolean tellsVoters = withReplies && hasHadThreeVoters;
+            if (idempotency.bytes() > 0) {
+                // Also in a file, because a voter that has restarted may lead next. These replies contain no values.
+                idempotency.write(out.flag(tellsVoters));
+            } else if (tellsVoters) {
                 out.flag(true);
             }
         }
@@ -417,6 +436,10 @@ public final class StrongState {
         ancestry = readAncestry(in);
         writeCount = in.hasMore() ? in.i64() : position.equals(Position.NONE) ? 0 : keyCount();
         hasHadThreeVoters |= in.hasMore() && in.flag();
+        idempotency.clear();
+        if (in.hasMore()) {
+            idempotency.read(in, now.nanos());
+        }
         entries.withheld().restoreMerged(now);
     }
 

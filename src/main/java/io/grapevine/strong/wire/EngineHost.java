@@ -40,6 +40,11 @@ public record EngineHost(NodeDriver driver, AwakeClock clock, RandomGenerator ra
         return call(now -> now);
     }
 
+    /** The Unix time of {@link #now}, by the clock on which most members agree. */
+    public long unixMillis() {
+        return driver.call((node, now) -> node.clock().correct(now).wallMillis());
+    }
+
     /** The monotonic part of {@link #now}. It takes no lock. */
     public long readNanos() {
         return driver.readNanos();

@@ -1,5 +1,9 @@
 package io.grapevine.strong.wire;
 
+import io.grapevine.base.IdempotencyKey;
+import io.grapevine.base.WriteAttempt;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Commands of one client on their way to the leader.
  *
@@ -12,12 +16,21 @@ package io.grapevine.strong.wire;
  * @param waitedMillis how long ago the client sent it
  * @param commands empty for a read barrier
  * @param needsQuorum whether the leader has to commit a record before it answers, instead of relying on its lease
+ * @param deadlineMillis as in {@link WriteAttempt}. A leader of the previous release ignores it, and the idempotency key
  */
 public record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber,
-        long waitedMillis, Payload commands, boolean needsQuorum) {
+        long waitedMillis, Payload commands, boolean needsQuorum, long deadlineMillis,
+        @Nullable IdempotencyKey idempotencyKey) {
 
     /** The first byte of the commands of a request that writes one entry for HTTP or Java. Redis commands begin with a lower one, and so do atomic operations. */
     public static final int ENTRY_WRITE = 255;
+
+    /** A request without a deadline and an idempotency key. */
+    public Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber, long waitedMillis,
+            Payload commands, boolean needsQuorum) {
+        this(slot, number, attempt, term, mayRun, sinceNumber, waitedMillis, commands, needsQuorum,
+                WriteAttempt.NO_DEADLINE, null);
+    }
 
     public static boolean isEntryWrite(byte[] commands) {
         return commands.length > 0 && Byte.toUnsignedInt(commands[0]) == ENTRY_WRITE;
@@ -25,7 +38,8 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
 
     public static Request read(Input in) {
         return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(),
-                Payload.read(in), in.optional(Input::flag, false));
+                Payload.read(in), in.optional(Input::flag, false), in.optional(Input::i64, WriteAttempt.NO_DEADLINE),
+                in.optional(Input::flag, false) ? new IdempotencyKey(in.i64(), in.i64(), in.i64()) : null);
     }
 
     /** Whether it asks only for the commit index. */
@@ -36,8 +50,14 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
     public void write(Output out) {
         out.i64(slot.run()).i32(slot.index()).i64(number).i32(attempt).i32(term).flag(mayRun).i64(sinceNumber).i64(waitedMillis)
                 .sharedBytes(commands.bytes());
-        if (needsQuorum) {
+        if (deadlineMillis != WriteAttempt.NO_DEADLINE || idempotencyKey != null) {
+            out.optional(Output::flag, needsQuorum).optional(Output::i64, deadlineMillis);
+        } else if (needsQuorum) {
             out.optional(Output::flag, true);
+        }
+        if (idempotencyKey != null) {
+            out.optional((Output to, IdempotencyKey key) ->
+                    to.flag(true).i64(key.high()).i64(key.low()).i64(key.fingerprint()), idempotencyKey);
         }
     }
 }

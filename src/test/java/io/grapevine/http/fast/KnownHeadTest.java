@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 final class KnownHeadTest {
 
     private static final String HEAD = "PUT /v1/entries/a?ttl=60 HTTP/1.1\r\nHost: h\r\nAuthorization: Bearer t\r\n"
-            + "X-Request-Id: 17\r\nContent-Type: text/plain\r\nContent-Length: 3\r\n\r\n";
+            + "X-Request-Id: 17\r\nContent-Type: text/plain\r\nGrapevine-Deadline: 1800000000.5\r\n"
+            + "Idempotency-Key: \"first\"\r\nContent-Length: 3\r\n\r\n";
 
     @Test
     void theKeyTheBodyAndARequestIdMayDiffer() {
@@ -23,6 +24,13 @@ final class KnownHeadTest {
 
         assertThat(bodies(HEAD + "abc" + other + HEAD.replace("17", "") + "xyz"))
                 .containsExactly("abc", "eleven long", "xyz");
+    }
+
+    @Test
+    void theDeadlineAndTheIdempotencyKeyMayDiffer() {
+        String other = HEAD.replace("1800000000.5", "1800000001.125").replace("first", "second");
+
+        assertThat(bodies(other + "abc" + HEAD + "xyz")).containsExactly("abc", "xyz");
     }
 
     @Test

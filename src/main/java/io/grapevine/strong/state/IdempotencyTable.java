@@ -1,0 +1,212 @@
+package io.grapevine.strong.state;
+
+import io.grapevine.base.IdempotencyKey;
+import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.Output;
+import io.grapevine.strong.wire.Payload;
+import io.grapevine.strong.wire.Slot;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replies to the writes of the last minute that had an {@link IdempotencyKey}. The table is part of the replicated
+ * state, and a row commits in the same record as its write. So any later leader recognizes a retry.
+ *
+ * <p>No row is dropped early: the leader refuses new keys while the table is full. Each node measures the age of a row
+ * on its own monotonic clock, from a time that is never before the write.
+ *
+ * <p>Rows are packed into segments, which expire as a whole. A row takes some 60 bytes, and is no object.
+ *
+ * <p>The previous release stops at an effect that it does not know. So a row travels in the log as the payload of a
+ * {@link ReplyTable.Row} for the slot {@link #CARRIER}. Such a node keeps only the latest of them, and never reads it.
+ */
+public final class IdempotencyTable {
+
+    /** How long a row is kept at least. */
+    public static final long WINDOW_NANOS = 60_000_000_000L;
+    /** No request has this slot, because its index is negative. */
+    public static final Slot CARRIER = new Slot(0, -1);
+
+    /** A segment takes rows for so long, so a row stays at most this much longer than the window. */
+    private static final long SEGMENT_NANOS = 5_000_000_000L;
+
+    private static final int MAX_SEGMENT_BYTES = 1 << 20;
+    /** A row has the two halves of the key, the fingerprint, the length of the reply, and the reply. */
+    private static final int FINGERPRINT_AT = 2 * Long.BYTES;
+
+    private static final int LENGTH_AT = FINGERPRINT_AT + Long.BYTES;
+    private static final int HEAD_BYTES = LENGTH_AT + Integer.BYTES;
+
+    /** What is remembered of a write. */
+    public record Row(long fingerprint, Payload replies) {}
+
+    /** The oldest first. */
+    private final Deque<Segment> segments = new ArrayDeque<>();
+
+    private final long maxBytes;
+    private long bytes;
+    /** The latest time that the table was told. It is never ahead of the clock, so ages are never too high. */
+    private long latestNanos;
+
+    IdempotencyTable(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    /** The bytes of a row, as {@link #add} takes them. */
+    public static Payload encode(IdempotencyKey key, Payload replies) {
+        ByteBuffer row = ByteBuffer.allocate(HEAD_BYTES + replies.size());
+        row.putLong(key.high()).putLong(key.low()).putLong(key.fingerprint());
+        return new Payload(row.putInt(replies.size()).put(replies.bytes()).array());
+    }
+
+    /** @param nanos when the leader made the record of the row, or later */
+    void add(Payload row, long nanos) {
+        expire(nanos);
+        Segment last = segments.peekLast();
+        if (last == null || !last.takes(row.size(), nanos)) {
+            if (last != null) {
+                last.trim();
+            }
+            last = new Segment(nanos);
+            segments.add(last);
+        }
+        last.add(ByteBuffer.wrap(row.bytes()), nanos);
+        bytes += row.size();
+    }
+
+    /** Drops the segments whose rows are all older than the window. */
+    public void expire(long nanos) {
+        latestNanos = segments.isEmpty() || nanos - latestNanos > 0 ? nanos : latestNanos;
+        while (!segments.isEmpty() && nanos - segments.element().lastNanos > WINDOW_NANOS) {
+            bytes -= segments.remove().rows.position();
+        }
+    }
+
+    /** The latest row of a key, whatever its fingerprint is; null if there is none. */
+    public @Nullable Row get(IdempotencyKey key) {
+        Row row = null;
+        for (Iterator<Segment> all = segments.descendingIterator(); row == null && all.hasNext(); ) {
+            row = all.next().get(key);
+        }
+        return row;
+    }
+
+    /** Whether the leader may admit another key, beside rows of so many bytes that are not committed yet. */
+    public boolean hasRoom(long uncommittedBytes) {
+        return bytes + uncommittedBytes < maxBytes;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    void clear() {
+        segments.clear();
+        bytes = 0;
+    }
+
+    void write(Output out) {
+        out.i32(segments.size());
+        for (Segment segment : segments) {
+            int length = segment.rows.position();
+            out.i64(latestNanos - segment.lastNanos).i32(length).raw(segment.rows.array(), 0, length);
+        }
+    }
+
+    /** Adds the rows of a table that was {@linkplain #write written}. The time since then does not count. */
+    void read(Input in, long nowNanos) {
+        for (int left = in.count(); left > 0; left--) {
+            long nanos = nowNanos - in.i64();
+            ByteBuffer rows = ByteBuffer.wrap(in.bytes());
+            Segment segment = new Segment(nanos);
+            while (rows.hasRemaining()) {
+                segment.add(rows, nanos);
+            }
+            segment.trim();
+            segments.add(segment);
+            bytes += rows.limit();
+        }
+        latestNanos = nowNanos;
+    }
+
+    /** The rows of a few seconds, with a hash index that uses linear probing. */
+    private static final class Segment {
+
+        final long firstNanos;
+        long lastNanos;
+        ByteBuffer rows = ByteBuffer.allocate(0);
+        /** The offset of a row plus one, or 0 for a free slot. At most three quarters are used. */
+        int[] index = new int[16];
+
+        int count;
+
+        Segment(long nanos) {
+            firstNanos = nanos;
+            lastNanos = nanos;
+        }
+
+        boolean takes(int rowBytes, long nanos) {
+            return nanos - firstNanos < SEGMENT_NANOS && rows.position() + rowBytes <= MAX_SEGMENT_BYTES;
+        }
+
+        /** Copies the next row of a buffer. */
+        void add(ByteBuffer source, long nanos) {
+            int length = HEAD_BYTES + source.getInt(source.position() + LENGTH_AT);
+            if (length < HEAD_BYTES || length > source.remaining()) {
+                throw new IllegalArgumentException("a row of idempotency keys has " + length + " bytes; allowed: "
+                        + HEAD_BYTES + " to the " + source.remaining() + " that are left");
+            }
+            int offset = rows.position();
+            if (length > rows.remaining()) {
+                resize(Math.max(offset + length, Math.min(2 * offset, MAX_SEGMENT_BYTES)));
+            }
+            source.get(rows.array(), offset, length);
+            rows.position(offset + length);
+            if (4 * ++count > 3 * index.length) {
+                int[] before = index;
+                index = new int[2 * before.length];
+                Arrays.stream(before).filter(slot -> slot != 0).forEach(slot -> link(slot - 1));
+            }
+            link(offset);
+            lastNanos = nanos - lastNanos > 0 ? nanos : lastNanos;
+        }
+
+        void trim() {
+            resize(rows.position());
+        }
+
+        private void resize(int capacity) {
+            rows = ByteBuffer.wrap(Arrays.copyOf(rows.array(), capacity)).position(rows.position());
+        }
+
+        private void link(int offset) {
+            index[slotOf(rows.getLong(offset), rows.getLong(offset + Long.BYTES))] = offset + 1;
+        }
+
+        /** The slot that has this key, or else the free one in which it belongs. */
+        private int slotOf(long high, long low) {
+            // The keys of a batch differ only in their last bits, so they have to be spread.
+            int slot = (int) ((high + low) * 0x9E37_79B9_7F4A_7C15L >>> Integer.SIZE) & (index.length - 1);
+            while (index[slot] != 0
+                    && (rows.getLong(index[slot] - 1) != high || rows.getLong(index[slot] - 1 + Long.BYTES) != low)) {
+                slot = (slot + 1) & (index.length - 1);
+            }
+            return slot;
+        }
+
+        @Nullable
+        Row get(IdempotencyKey key) {
+            int offset = index[slotOf(key.high(), key.low())] - 1;
+            if (offset < 0) {
+                return null;
+            }
+            int from = offset + HEAD_BYTES;
+            byte[] replies = Arrays.copyOfRange(rows.array(), from, from + rows.getInt(offset + LENGTH_AT));
+            return new Row(rows.getLong(offset + FINGERPRINT_AT), new Payload(replies));
+        }
+    }
+}
