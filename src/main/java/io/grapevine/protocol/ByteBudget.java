@@ -16,6 +16,7 @@ public final class ByteBudget {
 
     private final ByteWriter out = ByteWriter.measuring();
     private final int budgetBytes;
+    private int extraBytes;
 
     /**
      * @param sender the sender of the datagram or frame
@@ -37,6 +38,19 @@ public final class ByteBudget {
         out.mark();
         ItemCodec.write(out, item);
         return keep();
+    }
+
+    /** As {@link #tryTake(Item)}, for an item of which {@code extra} bytes do not count towards the budget. */
+    public boolean tryTake(Item item, int extra) {
+        extraBytes += extra;
+        boolean isTaken = tryTake(item);
+        extraBytes -= isTaken ? 0 : extra;
+        return isTaken;
+    }
+
+    /** How many of the {@link #takenBytes} do not count towards the budget. */
+    public int extraBytes() {
+        return extraBytes;
     }
 
     /** See {@link #tryTake(Item)}. */
@@ -61,7 +75,7 @@ public final class ByteBudget {
     }
 
     private boolean keep() {
-        if (out.position() <= budgetBytes && out.isAccepted()) {
+        if (out.position() - extraBytes <= budgetBytes && out.isAccepted()) {
             return true;
         }
         out.rewind();

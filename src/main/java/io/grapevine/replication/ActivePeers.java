@@ -96,6 +96,13 @@ final class ActivePeers {
         offer(now, to, change);
     }
 
+    /** Opens the connection that carries long entries to a peer, or keeps it open. */
+    void connect(Now now, PeerState to) {
+        if (isWaitedFor(to)) {
+            connections.use(now, to);
+        }
+    }
+
     /** Whether replies to writes wait for this peer: it is neither loading nor lagging. */
     static boolean isWaitedFor(PeerState peer) {
         return !peer.isLoading && (peer.deltaQueue == null || peer.deltaQueue.isInSync());

@@ -7,6 +7,7 @@ import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.replication.Replication.Queue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** What the peers lack of this node's writes, for operators. */
 public final class Backlog {
@@ -16,12 +17,20 @@ public final class Backlog {
     private final PeerTable peerTable;
     private final Regions regions;
     private final LagTracker lags;
+    private final LongSupplier streamWindowBytes;
 
     private Origin origin;
     /** The number of the last write of {@link #origin} up to which another member has had everything. */
     private long shared;
 
-    Backlog(ReplicationSettings settings, OrMap map, PeerTable peerTable, Regions regions, LagTracker lags) {
+    Backlog(
+            ReplicationSettings settings,
+            OrMap map,
+            PeerTable peerTable,
+            Regions regions,
+            LagTracker lags,
+            LongSupplier streamWindowBytes) {
+        this.streamWindowBytes = streamWindowBytes;
         this.settings = settings;
         this.map = map;
         this.peerTable = peerTable;
@@ -58,7 +67,7 @@ public final class Backlog {
     public long inFlightLimitBytes() {
         int datagrams =
                 regions.relays().isEmpty() ? DeltaQueue.MAX_WINDOW_DATAGRAMS : DeltaQueue.MAX_FAR_WINDOW_DATAGRAMS;
-        return (long) datagrams * settings.payloadBytes();
+        return (long) datagrams * settings.payloadBytes() + streamWindowBytes.getAsLong();
     }
 
     public List<Queue> queues(Now now) {

@@ -38,6 +38,7 @@ final class DeltaItems {
     private final ReplacedLargeEntries replacedLarge;
     /** Of the present delta. */
     private boolean isSlow;
+    private int maxWholeBytes;
 
     /** @param payloadBytes how much fits into a datagram */
     DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge) {
@@ -51,9 +52,11 @@ final class DeltaItems {
      * Has to be called before the items of each delta.
      *
      * @param isSlow whether the peer may be dead. It then gets only announcements of large entries
+     * @param maxWholeBytes the longest entry that may be sent whole although it exceeds a datagram; 0 if none may
      */
-    void begin(boolean isSlow) {
+    void begin(boolean isSlow, int maxWholeBytes) {
         this.isSlow = isSlow;
+        this.maxWholeBytes = maxWholeBytes;
     }
 
     /** About how many bytes the entry of a change takes in a datagram. */
@@ -163,12 +166,24 @@ final class DeltaItems {
         if (fits(write, uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES)) {
             return write;
         }
-        Item patch = uncertain || kills.isEmpty() ? null : patch(entry, version, kills, change.hops);
-        if (patch == null && !uncertain && change.hops == 0 && entry.wholeBytes() <= Part.MAX_BLOCK_BYTES && hasRoomForPart(kills)) {
+        boolean isPushed = !uncertain && change.hops == 0 && hasRoomForPart(kills);
+        boolean isWhole = isPushed && entry.wholeBytes() <= maxWholeBytes;
+        Item patch = uncertain || kills.isEmpty() ? null : patch(entry, version, kills, change.hops, isWhole);
+        if (patch == null && isWhole) {
+            return write;
+        }
+        if (patch == null && isPushed && entry.wholeBytes() <= Part.MAX_BLOCK_BYTES) {
             byte[] block = entry.block();
             return new Part(dot, version.timestamp(), version.touch(), version.leftNanos(), block.length, 0, Slice.of(block), kills, 0);
         }
         return patch == null ? announcement(now, entry, kills, change.hops) : patch;
+    }
+
+    /** The bytes of the entry, if the item is a write that exceeds a datagram; otherwise 0. */
+    int longBytes(Item item) {
+        return item instanceof Write write && !fits(write, payloadBytes - DELTA_OVERHEAD_BYTES)
+                ? write.version().wholeBytes()
+                : 0;
     }
 
     /** Cuts an entry that was made as one part into parts that each fill a datagram. */
@@ -211,8 +226,15 @@ final class DeltaItems {
         return touch;
     }
 
-    /** The entry as its difference from the one that it has replaced, if that fits into a datagram. */
-    private @Nullable Item patch(Entry entry, VersionedEntry version, List<Dot> kills, int hops) {
+    /**
+     * The entry as its difference from the one that it has replaced, if that fits into a datagram.
+     *
+     * @param mayGoWhole whether the entry can be sent whole, which costs less than a search that fails
+     */
+    private @Nullable Item patch(Entry entry, VersionedEntry version, List<Dot> kills, int hops, boolean mayGoWhole) {
+        if (mayGoWhole && !replaced.isPatchLikely(entry, kills)) {
+            return null;
+        }
         int room = payloadBytes - DELTA_OVERHEAD_BYTES - MAX_WRITE_OVERHEAD_BYTES - MAX_DOT_BYTES * (kills.size() + 1);
         return room <= 0 ? null : replaced.patch(map, entry, version, kills, hops, room);
     }
@@ -220,6 +242,7 @@ final class DeltaItems {
     /** Whether the write takes at most this many bytes. The exact size is only computed if an upper bound is over the limit. */
     private static boolean fits(Write write, int bytes) {
         int most = write.version().wholeBytes() + MAX_WRITE_OVERHEAD_BYTES + MAX_DOT_BYTES * write.kills().size();
-        return most <= bytes || write.version().largeValue() == null && WireSizes.of(write) <= bytes;
+        return most <= bytes || write.version().largeValue() == null && write.version().wholeBytes() < bytes
+                && WireSizes.of(write) <= bytes;
     }
 }

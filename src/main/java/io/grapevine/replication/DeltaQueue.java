@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  * so the peer never gets an outdated value. A large entry is only announced then: perhaps just the acknowledgement was lost, and
  * the peer need not fetch it.
  *
+ * <p>An entry that does not fit into a datagram goes whole over the peer's connection, where its bytes count in the
+ * {@link StreamWindow} instead. Without a connection, it is cut into parts.
+ *
  * <p>Correctness does not depend on this class: what does not fit is dropped and counted, and an exchange brings it.
  */
 final class DeltaQueue {
@@ -98,6 +101,7 @@ final class DeltaQueue {
     private final TreeMap<Long, SentDelta> inFlight = new TreeMap<>();
     private final OverdueDeltas overdue = new OverdueDeltas();
     private final QueueDelay delay = new QueueDelay();
+    private final StreamWindow streamWindow = new StreamWindow();
     private long sequence;
     private int queuedBytes;
     /** The heap that the {@link #pending} changes take, and its limit. For small changes, that is several times {@link #queuedBytes}. */
@@ -105,6 +109,8 @@ final class DeltaQueue {
     private LongSupplier maxHeapBytes = () -> Long.MAX_VALUE;
     /** How many of the {@link #pending} changes an exchange has queued. */
     private int repairs;
+    /** How many of them have an entry that is longer than a datagram. */
+    private int longCount;
     private int inFlightBytes;
     private int inFlightDatagrams;
     private int inFlightChanges;
@@ -131,6 +137,8 @@ final class DeltaQueue {
      *
      * @param alone whether nothing else was on its way to the peer
      * @param datagrams how much of the window it takes
+     * @param longBytes how much of the {@link StreamWindow} it takes
+     * @param transferNanos how much later than usual its acknowledgement may come, because of long entries
      */
     record SentDelta(
             long sequence,
@@ -138,6 +146,8 @@ final class DeltaQueue {
             boolean alone,
             int bytes,
             int datagrams,
+            int longBytes,
+            long transferNanos,
             boolean isStreamed,
             List<PendingChange> changes) {}
 
@@ -167,6 +177,12 @@ final class DeltaQueue {
     /** Sets the most heap for the changes that wait. Past it, they are dropped, as past {@link #MAX_QUEUED_BYTES}. */
     DeltaQueue limitHeap(LongSupplier bytes) {
         maxHeapBytes = bytes;
+        return this;
+    }
+
+    /** Sets the largest {@link StreamWindow}. */
+    DeltaQueue limitStream(LongSupplier bytes) {
+        streamWindow.setLimit(bytes);
         return this;
     }
 
@@ -211,7 +227,10 @@ final class DeltaQueue {
     }
 
     private void weigh(PendingChange change) {
-        change.weightBytes = PENDING_OVERHEAD_BYTES + items.contentBytes(change) + 4 * change.kills.size();
+        int contentBytes = items.contentBytes(change);
+        change.weightBytes = PENDING_OVERHEAD_BYTES + contentBytes + 4 * change.kills.size();
+        change.isLong = contentBytes >= payloadBytes && !change.isLarge() && change.hops == 0 && change.tries == 0;
+        longCount += change.isLong ? 1 : 0;
         queuedBytes += change.weightBytes;
         heapBytes += PENDING_HEAP_BYTES + change.key.bytes().length;
         repairs += isRepair(change) ? 1 : 0;
@@ -222,6 +241,7 @@ final class DeltaQueue {
         queuedBytes -= change.weightBytes;
         heapBytes -= PENDING_HEAP_BYTES + change.key.bytes().length;
         repairs -= isRepair(change) ? 1 : 0;
+        longCount -= change.isLong ? 1 : 0;
     }
 
     private static boolean isRepair(PendingChange change) {
@@ -243,11 +263,12 @@ final class DeltaQueue {
             int maxDatagrams = isStreamed ? Math.min(MAX_STREAMED_DATAGRAMS, allowed() - inFlightDatagrams) : 1;
             ByteBudget budget = new ByteBudget(
                     map.self(), new Delta(session, sequence + 1, List.of()), maxDatagrams * payloadBytes);
+            int frameBytes = isStreamed ? streamWindow.frameBytes() : 0;
             // A datagram takes changes or one part. A frame takes both in turn, until nothing more fits.
             for (int before = -1; before < taken.size() && (isStreamed || taken.isEmpty()); ) {
                 before = taken.size();
                 if (parts.isEmpty()) {
-                    fillChanges(now, budget, told, taken);
+                    fillChanges(now, budget, frameBytes, told, taken);
                 }
                 if (isStreamed || taken.isEmpty()) {
                     takePart(now, budget, told, taken);
@@ -262,8 +283,11 @@ final class DeltaQueue {
                 sequence++;
                 lastSentNanos = now.nanos();
                 isOverdue = false;
-                int datagrams = isStreamed ? Math.min(maxDatagrams, bytes / payloadBytes + 1) : 1;
-                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, datagrams, isStreamed, told));
+                int longBytes = budget.extraBytes();
+                int datagrams = isStreamed ? Math.min(maxDatagrams, (bytes - longBytes) / payloadBytes + 1) : 1;
+                streamWindow.onSent(longBytes);
+                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, datagrams, longBytes,
+                        streamWindow.transferNanos(), isStreamed, told));
                 inFlightDatagrams += datagrams;
                 inFlightBytes += bytes;
                 inFlightChanges += told.size();
@@ -288,13 +312,13 @@ final class DeltaQueue {
     }
 
     /**
-     * Whether the next delta should go over the connection, because several datagrams are waiting. While deltas are in
-     * flight it uses their transport, so that it does not overtake them. The peer accepts it only soon after others
-     * ({@link AckTracker#isContinuedBy}).
+     * Whether the next delta should go over the connection, because a long entry or several datagrams are waiting.
+     * While deltas are in flight, a backlog uses their transport, so that it does not overtake them. The peer accepts
+     * a frame only soon after other deltas ({@link AckTracker#isContinuedBy}).
      */
     boolean wantsStream(Now now) {
         boolean hasBacklog = leastBytes() + parts.size() * payloadBytes >= MIN_STREAMED_DATAGRAMS * payloadBytes;
-        return (inFlight.isEmpty() ? hasBacklog : inFlight.lastEntry().getValue().isStreamed)
+        return (longCount > 0 || (inFlight.isEmpty() ? hasBacklog : inFlight.lastEntry().getValue().isStreamed))
                 && !isRelay
                 && backoff == 0
                 && streamUntilNanos != Deadlines.NEVER
@@ -322,6 +346,9 @@ final class DeltaQueue {
 
     /** Whether waiting changes may leave now. */
     boolean maySend(Now now) {
+        if (!streamWindow.hasRoom()) {
+            return false;
+        }
         if (!parts.isEmpty()) {
             return inFlightDatagrams < allowed();
         }
@@ -379,8 +406,9 @@ final class DeltaQueue {
         return inFlight.lastEntry().getValue().sentNanos + (isRelay ? Math.min(RELAY_WAIT_NANOS, usual) : usual);
     }
 
-    private void fillChanges(Now now, ByteBudget budget, List<PendingChange> told, List<Item> all) {
-        items.begin(isSlow());
+    /** @param frameBytes the most bytes of long entries in this delta */
+    private void fillChanges(Now now, ByteBudget budget, int frameBytes, List<PendingChange> told, List<Item> all) {
+        items.begin(isSlow(), frameBytes);
         List<PendingChange> rests = new ArrayList<>(0);
         Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
@@ -392,11 +420,11 @@ final class DeltaQueue {
                 cut(now, change, whole);
                 break;
             }
-            boolean taken = item == null || budget.tryTake(item);
+            boolean taken = item == null || tryTake(budget, frameBytes, item);
             while (!taken && all.isEmpty()) {
                 change.forgetOldKills();
                 item = items.item(now, change);
-                taken = item == null || budget.tryTake(item);
+                taken = item == null || tryTake(budget, frameBytes, item);
             }
             Deaths removal = taken ? DeltaItems.removalToo(item, change) : null;
             if (removal != null && !budget.tryTake(removal)) {
@@ -439,6 +467,11 @@ final class DeltaQueue {
         }
     }
 
+    private boolean tryTake(ByteBudget budget, int frameBytes, Item item) {
+        int longBytes = frameBytes == 0 ? 0 : items.longBytes(item);
+        return budget.extraBytes() + longBytes <= frameBytes && budget.tryTake(item, longBytes);
+    }
+
     private void cut(Now now, PendingChange change, Part whole) {
         for (Part part : items.cut(whole)) {
             parts.add(new PendingPart(part, now.nanos(), change.part()));
@@ -470,6 +503,7 @@ final class DeltaQueue {
                     onArrived(now, change);
                 }
                 newest = sent;
+                streamWindow.onAcknowledged(sent.bytes);
                 window = Math.min(MAX_WINDOW_DATAGRAMS * reach, window + reach / Math.max(1, window / 4));
             } else if (behind >= REORDERING) {
                 flights.remove();
@@ -525,12 +559,14 @@ final class DeltaQueue {
         inFlightBytes = 0;
         inFlightDatagrams = 0;
         inFlightChanges = 0;
+        streamWindow.clear();
         pending.clear();
         messages.clear();
         parts.clear();
         queuedBytes = 0;
         heapBytes = 0;
         repairs = 0;
+        longCount = 0;
     }
 
     void onWakeup(Now now) {
@@ -562,6 +598,7 @@ final class DeltaQueue {
      */
     private void onLate(Now now, OverdueDeltas.Late late, DeltaAck ack) {
         window = Math.max(window, Math.min(late.window(), 2 * window));
+        streamWindow.onAcknowledged(late.sent().bytes);
         for (PendingChange change : late.sent().changes) {
             boolean isSame = change.toldSince > 0 && change.toldSince <= late.sent().sequence;
             if (isSame && pending.get(change.key) == change) {
@@ -579,6 +616,7 @@ final class DeltaQueue {
         inFlightBytes -= sent.bytes;
         inFlightDatagrams -= sent.datagrams;
         inFlightChanges -= sent.changes.size();
+        streamWindow.onSettled(sent.longBytes);
     }
 
     /** Whether the acknowledgement says that this delta has arrived. */
@@ -591,6 +629,9 @@ final class DeltaQueue {
     private void again(List<SentDelta> lost, double before) {
         OverdueDeltas.Batch batch = new OverdueDeltas.Batch(window < before ? before : 0);
         lost.forEach(sent -> again(sent, batch));
+        if (lost.stream().anyMatch(sent -> sent.longBytes > 0)) {
+            streamWindow.onLoss();
+        }
     }
 
     private void again(SentDelta sent, OverdueDeltas.Batch batch) {
@@ -621,7 +662,8 @@ final class DeltaQueue {
     }
 
     private long timeoutAtNanos() {
-        return inFlight.firstEntry().getValue().sentNanos + timeoutNanos();
+        SentDelta first = inFlight.firstEntry().getValue();
+        return first.sentNanos + first.transferNanos + timeoutNanos();
     }
 
     // ---- answers to writes

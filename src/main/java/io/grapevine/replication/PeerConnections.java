@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A TCP connection to each peer for which replies wait. It tells a paused process from one that has ended, because the
- * operating system closes the connections of the latter at once.
+ * A TCP connection to each peer for which replies wait, or which gets long entries. It tells a paused process from one
+ * that has ended, because the operating system closes the connections of the latter at once.
  *
  * <p>It also carries the peer's deltas while they have a backlog. One frame then does the work of a dozen datagrams,
  * with one system call and one wake-up on each side, which saves a seventh of the CPU time under a load of writes.
+ * Entries that exceed a datagram travel whole in these frames, within a {@link StreamWindow}.
  * These deltas are numbered, acknowledged and resent like all others, so the connection only saves work. After one of
  * them was lost, the connection carries none until the peer has answered over it.
  */
@@ -53,7 +54,7 @@ final class PeerConnections {
         this.wire = wire;
     }
 
-    /** An answer waits for the peer: connects to it, or keeps the connection open. */
+    /** Connects to the peer, or keeps the connection open. */
     void use(Now now, PeerState peer) {
         PeerConnection latest = peer.connection;
         if (latest != null && now.nanos() - latest.usedNanos < RETRY_NANOS) {

@@ -57,6 +57,8 @@ final class PendingChange {
     /** When the oldest unsent change to the key was made. */
     long sinceNanos;
     int weightBytes;
+    /** Whether the entry, when it was weighed, was one to send whole over the connection. */
+    boolean isLong;
 
     PendingChange(Key key, @Nullable Dot entry, List<Dot> kills, RemovalCause cause, int hops) {
         this.key = key;

@@ -1,12 +1,14 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.BytePatch;
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.store.block.EntryKind;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +25,21 @@ final class ReplacedEntries {
     /** The most bytes that all of them have together. */
     private static final int MAX_BYTES = 4 << 20;
 
-    private final Map<Dot, Entry> entries = new LinkedHashMap<>();
+    /** {@link #isPatchLikely} compares so many samples of two values. */
+    private static final int SAMPLE_COUNT = 4;
+    private static final int SAMPLE_BYTES = 32;
+
+    private static final class Replaced {
+        final Entry entry;
+        /** The last entry for which no patch from this one was found. The other peers need no second search. */
+        @Nullable Dot unlike;
+
+        Replaced(Entry entry) {
+            this.entry = entry;
+        }
+    }
+
+    private final Map<Dot, Replaced> entries = new LinkedHashMap<>();
     private final int leastBytes;
     private int bytes;
 
@@ -42,12 +58,12 @@ final class ReplacedEntries {
         if (length < leastBytes || length > Patch.MAX_BLOCK_BYTES || replaced.isLocal()) {
             return;
         }
-        if (entries.put(replaced.dot(), replaced) == null) {
+        if (entries.put(replaced.dot(), new Replaced(replaced)) == null) {
             bytes += length;
         }
-        Iterator<Entry> oldest = entries.values().iterator();
+        Iterator<Replaced> oldest = entries.values().iterator();
         while (bytes > MAX_BYTES || entries.size() > MAX_ENTRIES) {
-            bytes -= oldest.next().wholeBytes();
+            bytes -= oldest.next().entry.wholeBytes();
             oldest.remove();
         }
     }
@@ -67,7 +83,49 @@ final class ReplacedEntries {
     /** The entry of a dot, even if it was replaced lately. */
     @Nullable Entry recent(OrMap map, Dot dot) {
         Entry entry = map.dots().entry(dot);
-        return entry == null ? entries.get(dot) : entry;
+        Replaced replaced = entry == null ? entries.get(dot) : null;
+        return replaced == null ? entry : replaced.entry;
+    }
+
+    /**
+     * Whether a search for a {@link #patch} is worth its time. Values that merge change in small steps. Other values
+     * are mostly replaced as a whole, so a sample has to be unchanged, at its distance from the start or from the end.
+     */
+    boolean isPatchLikely(Entry entry, List<Dot> kills) {
+        Replaced old = base(kills);
+        if (old == null || entry.kind() == EntryKind.TYPED) {
+            return old != null;
+        }
+        Object from = old.entry.storedBlock();
+        Object to = entry.storedBlock();
+        int fromBytes = ChunkedBytes.length(from);
+        int toBytes = ChunkedBytes.length(to);
+        int span = Math.min(fromBytes, toBytes) - SAMPLE_BYTES;
+        for (int i = 1; i <= SAMPLE_COUNT && span >= 0; i++) {
+            int at = span / (SAMPLE_COUNT + 1) * i;
+            int back = at + SAMPLE_BYTES;
+            if (isSampleEqual(from, at, to, at) || isSampleEqual(from, fromBytes - back, to, toBytes - back)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isSampleEqual(Object one, int oneAt, Object other, int otherAt) {
+        return Arrays.equals(
+                ChunkedBytes.copyOfRange(one, oneAt, oneAt + SAMPLE_BYTES),
+                ChunkedBytes.copyOfRange(other, otherAt, otherAt + SAMPLE_BYTES));
+    }
+
+    /** The oldest of these entries that is remembered. */
+    private @Nullable Replaced base(List<Dot> kills) {
+        for (Dot kill : kills) {
+            Replaced old = entries.get(kill);
+            if (old != null) {
+                return old;
+            }
+        }
+        return null;
     }
 
     /**
@@ -77,19 +135,18 @@ final class ReplacedEntries {
      * @param kills the dots that the entry has replaced, the oldest first: the first one is what the peer has, if it has any
      */
     @Nullable Patch patch(OrMap map, Entry entry, VersionedEntry version, List<Dot> kills, int hops, int maxBytes) {
-        if (entry.wholeBytes() > Patch.MAX_BLOCK_BYTES) {
+        Replaced old = entry.wholeBytes() > Patch.MAX_BLOCK_BYTES ? null : base(kills);
+        if (old == null || version.dot().equals(old.unlike)) {
             return null;
         }
-        for (Dot kill : kills) {
-            Entry old = entries.get(kill);
-            if (old != null) {
-                BytePatch patch = difference(old, entry, maxBytes);
-                byte[] block = version.wholeBlock();
-                return patch == null ? null
-                        : new Patch(version.dot(), version.timestamp(), version.touch(), version.leftNanos(), kill, block.length, map.blockHash(block), patch, kills, hops);
-            }
+        BytePatch patch = difference(old.entry, entry, maxBytes);
+        if (patch == null) {
+            old.unlike = lastPatch == null ? version.dot() : null;
+            return null;
         }
-        return null;
+        byte[] block = version.wholeBlock();
+        return new Patch(version.dot(), version.timestamp(), version.touch(), version.leftNanos(), old.entry.dot(),
+                block.length, map.blockHash(block), patch, kills, hops);
     }
 
     private @Nullable BytePatch difference(Entry old, Entry entry, int maxBytes) {

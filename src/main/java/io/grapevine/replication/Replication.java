@@ -137,7 +137,7 @@ public final class Replication {
         writes = new OutgoingWrites(this, settings, map, peerTable, activePeers, disseminator, recentDots, replaced,
                 replacedLarge, spared, evictor);
         lags = new LagTracker(map, settings.intervalNanos());
-        backlog = new Backlog(settings, map, peerTable, regions, lags);
+        backlog = new Backlog(settings, map, peerTable, regions, lags, this::streamWindowBytes);
 
         pulls = new PullClient(wire, payloadBytes);
         entryFetcher = new EntryFetcher(pulls, counters, payloadBytes, overallRtt,
@@ -185,7 +185,12 @@ public final class Replication {
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge);
         return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched)
-                .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare));
+                .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare))
+                .limitStream(this::streamWindowBytes);
+    }
+
+    private long streamWindowBytes() {
+        return StreamWindow.limitBytes(settings.maxBytes(), bufferShare, peerTable.size());
     }
 
     private List<Dots> deadElsewhere() {

@@ -109,8 +109,9 @@
  *
  * <p>A node sends a delta as part of the write. With up to 16 members, it sends the delta to every member. In a larger
  * cluster, it pushes the delta to {@code gossip.fanout} random members, which pass it on. Later rounds announce only
- * the dot, and members that lack the entry fetch it. Entries of up to 64 KiB travel in UDP datagrams. Larger ones are
- * announced, and then fetched over TCP on the same port number.
+ * the dot, and members that lack the entry fetch it. An entry that exceeds a UDP datagram goes whole over the TCP
+ * connection to the peer, up to 224 KiB. While there is no such connection, entries of up to 64 KiB are cut into
+ * datagrams. All others are announced, and then fetched over TCP on the same port number.
  *
  * <p>A reply waits for each peer that is in sync ({@code ActivePeers}), but only briefly for one whose process has
  * ended, because its operating system closes its connections at once. A peer that is still copying the data is not

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batches of writes, whose deltas have a backlog and go over the TCP connection to each peer. */
 final class StreamedDeltasLaws {
@@ -74,6 +75,93 @@ final class StreamedDeltasLaws {
         long before = writer.sentBytes;
         writer.put("single", new byte[VALUE_BYTES], VersionedEntry.FOREVER);
         assertThat(writer.sentBytes - before).isGreaterThan(2 * VALUE_BYTES);
+    }
+
+    /** Each write has other bytes, so that no patch describes it. */
+    private static SyncWait writeLong(Member writer, int keyCount, int valueBytes, SplittableRandom random) {
+        SyncWait reply = new SyncWait();
+        writer.input((node, now) -> {
+            node.writes().beginCall(reply);
+            for (int i = 0; i < keyCount; i++) {
+                byte[] value = new byte[valueBytes];
+                random.nextBytes(value);
+                byte[] key = ("page-" + i).getBytes(UTF_8);
+                node.writes().put(now, node.map().key(key), "text/plain", value, VersionedEntry.FOREVER);
+            }
+            node.writes().endCall();
+        });
+        return reply;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_500, 20_000, 200_000})
+    void aLongEntryReachesThePeersInOneRoundTripWithoutDatagrams(int valueBytes) {
+        Member writer = start(new SimulatedCluster(1));
+        SplittableRandom random = new SplittableRandom(1);
+        cluster.minDelay = MILLI;
+        cluster.maxDelay = MILLI;
+
+        for (int i = 0; i < 3; i++) {
+            long before = writer.sentBytes;
+            assertThat(awaitReply(writeLong(writer, 1, valueBytes, random))).isLessThan(3 * MILLI);
+            assertThat(writer.sentBytes - before).isLessThan(1_000);
+            assertThat(cluster.members).allMatch(member -> member.shown().equals(writer.shown()));
+        }
+    }
+
+    @Test
+    void aBurstOfLongEntriesFillsTheWindowAndDoesNotExceedIt() {
+        Member writer = start(new SimulatedCluster(1));
+
+        SyncWait reply = writeLong(writer, 200, 20_000, new SplittableRandom(1));
+
+        assertThat(writer.node().view(cluster.now()).queues())
+                .hasSize(2)
+                .allSatisfy(queue -> assertThat(queue.inFlightBytes())
+                        .isBetween(
+                                64 * 20_000L,
+                                writer.node().replication().backlog().inFlightLimitBytes()));
+        awaitReply(reply);
+        assertThat(cluster.members).allMatch(member -> member.shows("page-199"));
+    }
+
+    @Test
+    void aSmallChangeOfALongValueIsStillSentAsAPatch() {
+        Member writer = start(new SimulatedCluster(1));
+        byte[] value = new byte[20_000];
+        new SplittableRandom(1).nextBytes(value);
+        writer.put("page", value, VersionedEntry.FOREVER);
+        cluster.run(100 * MILLI);
+
+        value[0]++;
+        value[value.length - 1]++;
+        writer.put("page", value, VersionedEntry.FOREVER);
+
+        assertThat(writer.node().view(cluster.now()).queues())
+                .allSatisfy(queue -> assertThat(queue.inFlightBytes()).isBetween(1L, 500L));
+        cluster.await("equal", SECOND, cluster::equal);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyPeerShowsLongEntriesWhenTheyAreAnsweredDespiteLossAndPauses(int seed) {
+        Member writer = start(new SimulatedCluster(seed));
+        SplittableRandom random = new SplittableRandom(seed);
+
+        for (int batch = 0; batch < 30; batch++) {
+            cluster.loss = random.nextBoolean() ? 0 : random.nextDouble(0.02);
+            if (random.nextInt(8) == 0) {
+                cluster.members.get(1 + random.nextInt(2)).pause(random.nextLong(200 * MILLI));
+            }
+            cluster.run(random.nextInt(5) == 0 ? random.nextLong(SECOND) : random.nextLong(MILLI));
+            int valueBytes = 1_000 + random.nextInt(random.nextInt(4) == 0 ? 300_000 : 30_000);
+
+            long tookNanos = awaitReply(writeLong(writer, 1 + random.nextInt(4), valueBytes, random));
+
+            assertThat(tookNanos).as("the time of batch %d", batch).isLessThan(SECOND);
+            long digest = writer.node().map().digest();
+            assertThat(cluster.members).allMatch(member -> member.node().map().digest() == digest);
+        }
     }
 
     @Test

@@ -9,6 +9,8 @@ final class QueueBoundsCheck {
     private static final long MAX_QUEUED_BYTES = 9L << 20;
     private static final long MAX_IN_FLIGHT_DATAGRAMS = 40;
     private static final long MAX_IN_FLIGHT_TO_RELAY = 1_024;
+    /** Entries that exceed a datagram, on a peer's TCP connection. */
+    private static final long MAX_IN_FLIGHT_LONG_BYTES = 2L << 20;
     /** Queues are checked after every 97 inputs, or after as many as there are hosts: each host has a queue for each other. */
     private static final int EVERY = 97;
 
@@ -39,9 +41,11 @@ final class QueueBoundsCheck {
             return;
         }
         long inFlight = cluster.network.regions.regions() > 1 ? MAX_IN_FLIGHT_TO_RELAY : MAX_IN_FLIGHT_DATAGRAMS;
+        long maxInFlightBytes = inFlight * cluster.scenario.tuning().maxDatagramBytes()
+                + Math.min(MAX_IN_FLIGHT_LONG_BYTES, max / 16);
         for (Replication.Queue queue : run.node.view(run.host.at(cluster.nanos())).queues()) {
             if (queue.queuedBytes() > MAX_QUEUED_BYTES
-                    || queue.inFlightBytes() > inFlight * cluster.scenario.tuning().maxDatagramBytes()) {
+                    || queue.inFlightBytes() > maxInFlightBytes) {
                 throw cluster.violated("queues stay within their bounds", run + " has " + queue);
             }
         }
