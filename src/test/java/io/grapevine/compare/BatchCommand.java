@@ -1,16 +1,10 @@
 package io.grapevine.compare;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,8 +21,6 @@ final class BatchCommand extends Comparison {
     /** The warm-up goes through all loads so many times, so that the JIT compilers see them all early. */
     private static final int WARM_UP_PASSES = 3;
 
-    private static final JsonMapper JSON = new JsonMapper();
-
     @Option(names = "--keys", defaultValue = "10000", description = "How many entries there are.")
     private int keys;
 
@@ -41,8 +33,6 @@ final class BatchCommand extends Comparison {
     @Option(names = "--warm-up", defaultValue = "12", description = "Seconds of each load before measuring.")
     private double warmUpSeconds;
 
-    private final SplittableRandom random = new SplittableRandom(1);
-
     @Override
     void measure(ObjectNode document, Results results) throws IOException {
         requireAtLeast("--keys", keys, LARGE);
@@ -52,7 +42,7 @@ final class BatchCommand extends Comparison {
         document.remove("jvmOptions");
         ResultTable table = new ResultTable();
         try (Scratch scratch = Scratch.below(Path.of("target"));
-                HttpCopies nodes = new GrapevineCopies(
+                GrapevineCopies nodes = new GrapevineCopies(
                         GrapevineCopies.NAME,
                         GrapevineCopies.THIS_BUILD,
                         HttpCopies.Host.onLoopback(),
@@ -60,11 +50,11 @@ final class BatchCommand extends Comparison {
             nodes.start();
             WebSessions sessions = new WebSessions(nodes, "session-", keys);
             CheckedLoad.Script single = sessions.mix(0);
-            CheckedLoad.Script small = connection -> batch(sessions, SMALL);
-            CheckedLoad.Script large = connection -> batch(sessions, LARGE);
+            CheckedLoad.Script small = sessions.batches(nodes, SMALL);
+            CheckedLoad.Script large = sessions.batches(nodes, LARGE);
             for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
                 for (CheckedLoad.Script script : List.of(single, small, large)) {
-                    CheckedLoad.closedLoop(nodes.address(0), script, warmUpSeconds / WARM_UP_PASSES);
+                    CheckedLoad.closedLoop(nodes.target(), script, warmUpSeconds / WARM_UP_PASSES);
                 }
             }
             for (int round = 0; round < rounds; round++) {
@@ -93,36 +83,7 @@ final class BatchCommand extends Comparison {
     private double cpuMicros(HttpCopies nodes, CheckedLoad.Script script) throws IOException {
         long beforeNanos = nodes.cpuNanos();
         int requestCount =
-                CheckedLoad.closedLoop(nodes.address(0), script, seconds).requestCount();
+                CheckedLoad.closedLoop(nodes.target(), script, seconds).requestCount();
         return (nodes.cpuNanos() - beforeNanos) / 1e3 / requestCount;
-    }
-
-    private HttpCall batch(WebSessions sessions, int size) {
-        int[] numbers = random.ints(size, 0, keys).toArray();
-        String request = IntStream.of(numbers)
-                .mapToObj(number -> "{\"key\":\"" + sessions.key(number) + "\"}")
-                .collect(Collectors.joining(",", "{\"entries\":[", "]}"));
-        return HttpCall.withBody(
-                "POST",
-                "/v1/batch/get",
-                HttpCall.JSON,
-                request,
-                (status, body) -> status == 200 && hasValues(body, sessions, numbers));
-    }
-
-    private static boolean hasValues(String body, WebSessions sessions, int[] numbers) {
-        JsonNode entries;
-        try {
-            entries = JSON.readTree(body).path("entries");
-        } catch (JsonProcessingException e) {
-            return false;
-        }
-        return entries.size() == numbers.length
-                && IntStream.range(0, numbers.length).allMatch(i -> {
-                    JsonNode entry = entries.path(i);
-                    return entry.path("status").asInt() == 200
-                            && entry.path("key").asText().equals(sessions.key(numbers[i]))
-                            && entry.path("value").asText().equals(sessions.value(numbers[i]));
-                });
     }
 }

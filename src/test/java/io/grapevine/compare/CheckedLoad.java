@@ -1,8 +1,6 @@
 package io.grapevine.compare;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -38,6 +36,9 @@ final class CheckedLoad {
         /** Returns the next request of a connection, or null if it has no more. Its last one is over by then. */
         @Nullable
         HttpCall next(int connection);
+
+        /** All connections are open, and the time begins. */
+        default void onStart() {}
     }
 
     /** @param latencies of the right responses, from the time at which their requests were due */
@@ -49,12 +50,12 @@ final class CheckedLoad {
     }
 
     /** One connection. It is replaced when a request fails. */
-    private record Client(int number, SocketChannel channel, ResponseReader reader) {}
+    private record Client(int number, LoadSocket socket, ResponseReader reader) {}
 
     /** A request that waits for its response. */
     private record Pending(Client client, HttpCall call, long dueNanos) {}
 
-    private final InetSocketAddress server;
+    private final Endpoint server;
     private final Script script;
     /** The time between two requests; 0 in a closed loop. */
     private final long periodNanos;
@@ -74,8 +75,7 @@ final class CheckedLoad {
     private int sentCount;
     private int failedCount;
 
-    private CheckedLoad(InetSocketAddress server, Script script, int perSecond, @Nullable Duration timeout)
-            throws IOException {
+    private CheckedLoad(Endpoint server, Script script, int perSecond, @Nullable Duration timeout) throws IOException {
         this.server = server;
         this.script = script;
         this.periodNanos = perSecond == 0 ? 0 : 1_000_000_000L / perSecond;
@@ -85,18 +85,17 @@ final class CheckedLoad {
     }
 
     /** Each connection sends its next request as soon as it has a response, until the time is up or the script ends. */
-    static Result closedLoop(InetSocketAddress server, Script script, double seconds) throws IOException {
+    static Result closedLoop(Endpoint server, Script script, double seconds) throws IOException {
         return new CheckedLoad(server, script, 0, null).run(seconds);
     }
 
     /** Sends at a fixed rate. A request that finds all connections busy waits, and that counts as its latency. */
-    static Result paced(InetSocketAddress server, Script script, int perSecond, double seconds) throws IOException {
+    static Result paced(Endpoint server, Script script, int perSecond, double seconds) throws IOException {
         return new CheckedLoad(server, script, perSecond, null).run(seconds);
     }
 
     /** Sends at a fixed rate, and counts the requests that have no right response within a timeout. */
-    static Result countingFailures(
-            InetSocketAddress server, Script script, int perSecond, double seconds, Duration timeout)
+    static Result countingFailures(Endpoint server, Script script, int perSecond, double seconds, Duration timeout)
             throws IOException {
         return new CheckedLoad(server, script, perSecond, timeout).run(seconds);
     }
@@ -107,6 +106,7 @@ final class CheckedLoad {
             for (int number = 0; number < CONNECTIONS; number++) {
                 connect(number);
             }
+            script.onStart();
             durationNanos = (long) (seconds * 1e9);
             if (periodNanos > 0) {
                 // The timeout of a selector has only whole milliseconds. The first task starts the timer's thread.
@@ -119,7 +119,13 @@ final class CheckedLoad {
             while (sendDue() || latencies.count() + failedCount < sentCount) {
                 selector.select(POLL_MILLIS);
                 for (SelectionKey key : selector.selectedKeys()) {
-                    onReadable((Client) key.attachment());
+                    Client client = (Client) key.attachment();
+                    if (key.isWritable() && client.socket.flush()) {
+                        key.interestOps(SelectionKey.OP_READ);
+                    }
+                    if (key.isReadable()) {
+                        onReadable(client);
+                    }
                     sendDue();
                 }
                 selector.selectedKeys().clear();
@@ -135,10 +141,9 @@ final class CheckedLoad {
     }
 
     private void connect(int number) throws IOException {
-        Client client = new Client(number, SocketChannel.open(server), new ResponseReader());
-        channels.add(client.channel);
-        client.channel.setOption(StandardSocketOptions.TCP_NODELAY, true).configureBlocking(false);
-        client.channel.register(selector, SelectionKey.OP_READ, client);
+        Client client = new Client(number, new LoadSocket(server), new ResponseReader());
+        channels.add(client.socket.channel);
+        client.socket.channel.register(selector, SelectionKey.OP_READ, client);
         idle.add(client);
     }
 
@@ -165,15 +170,19 @@ final class CheckedLoad {
     private void send(Pending request) throws IOException {
         pending[request.client.number] = request;
         sentCount++;
-        ByteBuffer bytes = ByteBuffer.wrap(request.call.request().getBytes(StandardCharsets.ISO_8859_1));
-        while (bytes.hasRemaining()) {
-            request.client.channel.write(bytes);
+        LoadSocket socket = request.client.socket;
+        if (!socket.send(request.call.request().getBytes(StandardCharsets.ISO_8859_1))) {
+            socket.channel.keyFor(selector).interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
         }
     }
 
     private void onReadable(Client client) throws IOException {
         Pending request = pending[client.number];
-        boolean isClosed = client.channel.read(received.clear()) < 0;
+        boolean isClosed = !client.socket.read(received.clear());
+        if (!isClosed && received.position() == 0) {
+            // TLS has messages of its own, such as session tickets.
+            return;
+        }
         if (request == null) {
             throw new IOException(server + " has closed an idle connection, or has sent bytes without a request");
         }
@@ -211,7 +220,7 @@ final class CheckedLoad {
         }
         failedCount++;
         pending[request.client.number] = null;
-        request.client.channel.close();
+        request.client.socket.channel.close();
         connect(request.client.number);
     }
 

@@ -4,15 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.TestCertificate;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +40,7 @@ final class CheckedLoadTest {
 
     @Test
     void aWrongBodyWithStatus200EndsTheRun() {
-        InetSocketAddress server = serve(request -> request.response().end("stale"));
+        Endpoint server = serve(request -> request.response().end("stale"));
         assertThatThrownBy(() -> CheckedLoad.closedLoop(server, EXPECTS_RIGHT, Patience.SECONDS))
                 .hasMessageContaining("the response is wrong: 200 stale");
     }
@@ -41,7 +48,7 @@ final class CheckedLoadTest {
     @Test
     void wrongResponsesAreCountedAndEachRequestHasItsOwnTrace() throws IOException {
         Set<String> traces = ConcurrentHashMap.newKeySet();
-        InetSocketAddress server = serve(request -> {
+        Endpoint server = serve(request -> {
             traces.add(request.getHeader("traceparent"));
             request.response().end(traces.size() % 4 == 0 ? "stale" : "right");
         });
@@ -53,7 +60,7 @@ final class CheckedLoadTest {
 
     @Test
     void allRequestsToASilentServerFail() throws IOException {
-        InetSocketAddress server = serve(request -> {});
+        Endpoint server = serve(request -> {});
         CheckedLoad.Result result =
                 CheckedLoad.countingFailures(server, EXPECTS_RIGHT, 1_000, 0.1, Duration.ofMillis(1));
         assertThat(result.failedCount()).isEqualTo(100);
@@ -62,7 +69,7 @@ final class CheckedLoadTest {
     @Test
     void aPauseDelaysTheRequestsThatFoundNoFreeConnectionToo() throws IOException {
         AtomicInteger count = new AtomicInteger();
-        InetSocketAddress server = serve(request -> {
+        Endpoint server = serve(request -> {
             if (count.incrementAndGet() <= CheckedLoad.CONNECTIONS) {
                 vertx.setTimer(300, timer -> request.response().end("right"));
             } else {
@@ -77,6 +84,28 @@ final class CheckedLoadTest {
     }
 
     @Test
+    void aLongRequestAndItsResponsePassThroughTls() throws IOException {
+        TestCertificate authority = TestCertificate.authority("test");
+        TestCertificate own = authority.issueFor("localhost");
+        PemKeyCertOptions keys =
+                new PemKeyCertOptions().setCertValue(Buffer.buffer(own.pem())).setKeyValue(Buffer.buffer(own.key()));
+        int port = vertx.createHttpServer(new HttpServerOptions().setSsl(true).setKeyCertOptions(keys))
+                .requestHandler(request ->
+                        request.body().onSuccess(body -> request.response().end(body)))
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        String value = "0123456789".repeat(100_000);
+        Deque<HttpCall> calls = new ArrayDeque<>(
+                List.of(HttpCall.withBody("PUT", "/", HttpCall.TEXT, value, (status, body) -> body.equals(value))));
+
+        Endpoint server = new Endpoint(new InetSocketAddress("127.0.0.1", port), authority.client(null));
+        CheckedLoad.Result result = CheckedLoad.closedLoop(server, connection -> calls.poll(), Patience.SECONDS);
+
+        assertThat(result.latencies().count()).isEqualTo(1);
+    }
+
+    @Test
     void aResponseMayBeSplitAnywhere() {
         byte[] bytes = "HTTP/1.1 200 OK\r\nCONTENT-LENGTH: 6\r\nETag: \"a\"\r\n\r\na\r\n\r\nb"
                 .getBytes(StandardCharsets.US_ASCII);
@@ -88,12 +117,12 @@ final class CheckedLoadTest {
         }
     }
 
-    private InetSocketAddress serve(Handler<HttpServerRequest> handler) {
+    private Endpoint serve(Handler<HttpServerRequest> handler) {
         int port = vertx.createHttpServer()
                 .requestHandler(handler)
                 .listen(0, "127.0.0.1")
                 .await()
                 .actualPort();
-        return new InetSocketAddress("127.0.0.1", port);
+        return new Endpoint(new InetSocketAddress("127.0.0.1", port), null);
     }
 }

@@ -34,6 +34,12 @@ final class EtcdCopies extends HttpCopies {
                 () -> IntStream.range(0, SERVERS).mapToObj(this::client).allMatch(EtcdServers::isHealthy));
     }
 
+    /** It keeps every revision until it is compacted, and refuses writes beyond its quota. */
+    @Override
+    boolean forgetsOldValues() {
+        return false;
+    }
+
     @Override
     String versions() {
         return "etcd " + client(0).json("/version").path("etcdserver").asText();

@@ -21,7 +21,12 @@ record HttpCall(String request, Check check) {
     }
 
     static HttpCall get(String target, Check check) {
-        return new HttpCall("GET " + target + commonHeaders() + "\r\n", check);
+        return get(target, "", check);
+    }
+
+    /** @param headers whole lines */
+    static HttpCall get(String target, String headers, Check check) {
+        return new HttpCall("GET " + target + commonHeaders() + headers + "\r\n", check);
     }
 
     /** @param headers whole lines, such as {@link #TEXT} */

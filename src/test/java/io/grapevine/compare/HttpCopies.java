@@ -34,8 +34,13 @@ abstract class HttpCopies implements AutoCloseable {
      * Where a server runs.
      *
      * @param prefix a command that runs another one there
+     * @param gossipAddress where Grapevine's peers reach it
      */
-    record Host(List<String> prefix, String address) {
+    record Host(List<String> prefix, String address, String gossipAddress) {
+
+        Host(List<String> prefix, String address) {
+            this(prefix, address, address);
+        }
 
         static List<Host> onLoopback() {
             return Collections.nCopies(SERVERS, new Host(List.of(), "127.0.0.1"));
@@ -83,6 +88,20 @@ abstract class HttpCopies implements AutoCloseable {
         return false;
     }
 
+    /** Whether the product can take gigabytes of overwrites. */
+    boolean forgetsOldValues() {
+        return true;
+    }
+
+    /** Where the load generator reaches a server. */
+    Endpoint endpoint(int server) {
+        return new Endpoint(address(server), null);
+    }
+
+    NodeClient client(int server) {
+        return new NodeClient("http://" + host(server) + ":" + httpPort(server));
+    }
+
     /** Whether a server has this value itself. */
     boolean has(int server, String key, String value) {
         HttpCall call = get(key, value);
@@ -108,8 +127,13 @@ abstract class HttpCopies implements AutoCloseable {
         return new InetSocketAddress(host(server), httpPort(server));
     }
 
-    final NodeClient client(int server) {
-        return new NodeClient("http://" + host(server) + ":" + httpPort(server));
+    final String gossipHost(int server) {
+        return hosts.get(server).gossipAddress();
+    }
+
+    /** The {@link #bestServer}. */
+    final Endpoint target() {
+        return endpoint(bestServer());
     }
 
     final void startProcess(int server, List<String> command, Map<String, String> environment) {

@@ -4,18 +4,22 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.compare.HttpCopies.Host;
 import io.grapevine.testkit.Namespaces;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,16 +31,17 @@ import picocli.CommandLine.Option;
 final class HttpPeersCommand extends Comparison {
 
     private static final int PACED_WRITE_PERCENT = 10;
-    /** The warm-up goes through all loads so many times, so that the JIT compilers see them all early. */
-    private static final int WARM_UP_PASSES = 3;
-    /** Servers without a JIT compiler get this share of the warm-up. */
-    private static final double NATIVE_WARM_UP_SHARE = 0.05;
+    private static final int BATCH_SIZE = 20;
+    /** The most warm-up for the large values, and for the relay, as a share of {@code --warm-up}. */
+    private static final double LATER_WARM_UP_SHARE = 0.25;
 
-    private static final double PACED_WARM_UP_SHARE = 0.05;
+    private static final int MAX_PAGE_KILOBYTES = 1_048;
 
     /** A product. */
     enum Side {
         GRAPEVINE,
+        /** Grapevine with tokens, TLS, a gossip secret and disks. */
+        PRODUCTION,
         INFINISPAN,
         ETCD,
         WEBDIS
@@ -45,7 +50,7 @@ final class HttpPeersCommand extends Comparison {
     @Option(
             names = "--sides",
             split = ",",
-            defaultValue = "GRAPEVINE,INFINISPAN,ETCD,WEBDIS",
+            defaultValue = "GRAPEVINE,PRODUCTION,INFINISPAN,ETCD,WEBDIS",
             description = "Which products are measured.")
     private List<Side> chosen = new ArrayList<>();
 
@@ -55,9 +60,16 @@ final class HttpPeersCommand extends Comparison {
     @Option(
             names = "--writes",
             split = ",",
-            defaultValue = "10,100",
+            defaultValue = "0,10,100",
             description = "The percentage of writes of each load at full speed.")
     private List<Integer> writePercents = new ArrayList<>();
+
+    @Option(
+            names = "--sizes",
+            split = ",",
+            defaultValue = "2,20,200",
+            description = "The sizes of the larger values that are written, in KB.")
+    private List<Integer> pageKilobytes = new ArrayList<>();
 
     @Option(names = "--keys", defaultValue = "10000", description = "How many entries there are.")
     private int keys;
@@ -73,8 +85,8 @@ final class HttpPeersCommand extends Comparison {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "75",
-            description = "Seconds of load on each side with JVMs before measuring. Others get a twentieth.")
+            defaultValue = "240",
+            description = "The most seconds that a side gets for its JIT compilers to settle.")
     private double warmUpSeconds;
 
     @Option(
@@ -83,18 +95,35 @@ final class HttpPeersCommand extends Comparison {
             description = "Seconds of the partition, which needs root; 0 for none.")
     private int partitionSeconds;
 
+    @Option(
+            names = "--no-relay",
+            description = "Do not measure Grapevine with a round trip of 1 ms between its nodes, which needs root.")
+    private boolean skipsRelay;
+
     /** The servers that are running. Grapevine is the first side, if it is one. */
     private final List<HttpCopies> sides = new ArrayList<>();
 
+    private final Map<String, WarmUp> warmUps = new LinkedHashMap<>();
     private final ResultTable table = new ResultTable();
 
     /** One side under one load in one round. */
     private record Turn(
-            String side, CheckedLoad.Result result, long cpuNanos, long compilerNanos, long residentBytes) {}
+            String side, int round, CheckedLoad.Result result, long cpuNanos, long compilerNanos, long residentBytes) {}
 
-    /** One of the methods of {@link CheckedLoad}. */
-    private interface Load {
-        CheckedLoad.Result run(InetSocketAddress server, CheckedLoad.Script script) throws IOException;
+    /** The requests of a load for one side, and the entries that they use. */
+    private record SideLoad(WebSessions entries, CheckedLoad.Script script) {}
+
+    /**
+     * A load, with the turns that the sides have had.
+     *
+     * @param perSecond 0 for full speed
+     * @param requests for each side that can take this load, in the order of {@link #sides}
+     */
+    private record Load(String name, int perSecond, List<SideLoad> requests, List<Turn> turns) {
+
+        Load(String name, int perSecond, Stream<SideLoad> requests) {
+            this(name, perSecond, requests.toList(), new ArrayList<>());
+        }
     }
 
     @Override
@@ -102,12 +131,16 @@ final class HttpPeersCommand extends Comparison {
         checkOptions();
         document.remove("jvmOptions");
         String conditions;
-        try (Scratch scratch = Scratch.below(EtcdServers.memoryDirectory())) {
+        try (Scratch scratch = Scratch.below(EtcdServers.memoryDirectory());
+                Scratch disk = Scratch.below(Path.of("target"))) {
             try {
-                start(Host.onLoopback(), scratch.path());
+                start(Host.onLoopback(), scratch.path(), disk.path());
                 conditions = measureLoads();
             } finally {
                 stop();
+            }
+            if (hasRelay()) {
+                DelayedWrites.measure(scratch.path(), rounds, seconds, warmUpSeconds * LATER_WARM_UP_SHARE, table);
             }
             if (partitionSeconds > 0) {
                 conditions += " " + measurePartition(scratch.path());
@@ -127,17 +160,29 @@ final class HttpPeersCommand extends Comparison {
                 || Set.copyOf(writePercents).size() < writePercents.size()) {
             throw refusal("--writes is " + writePercents + "; allowed: different percentages from 0 to 100");
         }
+        if (pageKilobytes.stream().anyMatch(size -> size < 1 || size > MAX_PAGE_KILOBYTES)
+                || Set.copyOf(pageKilobytes).size() < pageKilobytes.size()) {
+            throw refusal("--sizes is " + pageKilobytes + "; allowed: different sizes from 1 to " + MAX_PAGE_KILOBYTES);
+        }
         if (jar != null && !Files.isRegularFile(jar)) {
             throw refusal("--jar is " + jar + "; allowed: the path of a jar of Grapevine");
         }
         requireProgram(Side.ETCD, "etcd", "etcd-server");
         requireProgram(Side.WEBDIS, "webdis", "webdis");
         requireProgram(Side.WEBDIS, "redis-server", "redis-server");
-        if (partitionSeconds > 0) {
+        if (partitionSeconds > 0 || hasRelay()) {
             Namespaces.missing().ifPresent(why -> {
-                throw refusal(why + "; or leave the partition out with --partition 0");
+                throw refusal(why + "; or leave the partition and the relay out with --partition 0 --no-relay");
             });
         }
+        if (hasRelay() && !Files.exists(Path.of(LongLinks.DEVICE))) {
+            throw refusal(
+                    "there is no " + LongLinks.DEVICE + ", which delays the packets; leave that out with --no-relay");
+        }
+    }
+
+    private boolean hasRelay() {
+        return !skipsRelay && chosen.contains(Side.GRAPEVINE);
     }
 
     private void requireProgram(Side side, String program, String debianPackage) {
@@ -147,12 +192,17 @@ final class HttpPeersCommand extends Comparison {
         }
     }
 
-    private void start(List<Host> hosts, Path directory) throws IOException {
+    /** @param disk for the production config; null leaves that side out */
+    private void start(List<Host> hosts, Path directory, @Nullable Path disk) throws IOException {
         for (Side side : EnumSet.copyOf(chosen)) {
+            if (side == Side.PRODUCTION && disk == null) {
+                continue;
+            }
             sides.add(
                     switch (side) {
                         case GRAPEVINE ->
                             new GrapevineCopies(GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD, hosts, directory);
+                        case PRODUCTION -> GrapevineCopies.inProduction(hosts, Objects.requireNonNull(disk));
                         case INFINISPAN -> new InfinispanCopies(hosts, directory);
                         case ETCD -> new EtcdCopies(hosts, directory);
                         case WEBDIS -> new WebdisCopies(hosts, directory);
@@ -174,106 +224,198 @@ final class HttpPeersCommand extends Comparison {
 
     /** Returns the conditions. */
     private String measureLoads() throws IOException {
-        List<WebSessions> all = new ArrayList<>();
+        List<WebSessions> sessions = new ArrayList<>();
         for (HttpCopies side : sides) {
-            System.err.println("Warming up " + side.name());
-            all.add(warmUp(new WebSessions(side, "session-", keys)));
+            sessions.add(new WebSessions(side, "session-", keys));
         }
-        for (int round = 0; round < rounds; round++) {
-            // No side always follows the same one, whose background work may still go on.
-            measureRound(all, round % 2 == 1);
-        }
-        all.forEach(WebSessions::awaitReplicated);
+        List<Load> small = smallLoads(sessions);
+        String pacedName = String.format(Locale.ROOT, "%,d requests/s, %d %% writes", rate, PACED_WRITE_PERCENT);
+        Load paced = new Load(pacedName, rate, mix(sessions, PACED_WRITE_PERCENT));
+        warmUp(small, warmUpSeconds);
+        takeTurns(Stream.concat(small.stream(), Stream.of(paced)).toList());
+        sessions.forEach(WebSessions::awaitReplicated);
+
+        // The large values come last, so that they do not count in the memory.
+        List<Load> large = largeLoads();
+        warmUp(large, warmUpSeconds * LATER_WARM_UP_SHARE);
+        takeTurns(large);
+        large.forEach(load -> load.requests.forEach(each -> each.entries.awaitReplicated()));
+
+        List<Load> atFullSpeed = Stream.concat(small.stream(), large.stream()).toList();
+        atFullSpeed.forEach(this::addRows);
+        addCompilerRow(atFullSpeed);
+        addRow(pacedName + ": p50, ms", paced, turn -> turn.result.latencies().millis(0.5));
+        addRow(pacedName + ": p99, ms", paced, turn -> turn.result.latencies().millis(0.99));
+        addRow("resident memory per copy, MB", paced, turn -> turn.residentBytes / 1e6 / HttpCopies.SERVERS);
         return String.format(
                 Locale.ROOT,
-                "%s, with %,d keys on %d cores. JVMs are of JDK %d, and get %s s of warm-up. A round lasts %s s.",
+                "%s, with %,d keys on %d cores. JVMs are of JDK %d. Warm-up: %s. A round lasts %s s.",
                 sides.stream().map(HttpCopies::versions).collect(Collectors.joining(", ")),
                 keys,
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version().feature(),
-                ResultTable.number(warmUpSeconds),
+                sides.stream()
+                        .map(side -> side.name() + " " + warmUps.get(side.name()))
+                        .collect(Collectors.joining(", ")),
                 ResultTable.number(seconds));
     }
 
-    private WebSessions warmUp(WebSessions sessions) throws IOException {
-        HttpCopies side = sessions.copies();
-        double passSeconds = warmUpSeconds * (side.isJava() ? 1 : NATIVE_WARM_UP_SHARE) / WARM_UP_PASSES;
-        double loadSeconds = passSeconds * (1 - PACED_WARM_UP_SHARE) / writePercents.size();
-        for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
-            CheckedLoad.paced(target(side), sessions.mix(PACED_WRITE_PERCENT), rate, passSeconds * PACED_WARM_UP_SHARE);
-            for (int percent : writePercents) {
-                CheckedLoad.closedLoop(target(side), sessions.mix(percent), loadSeconds);
-            }
-        }
-        return sessions;
-    }
-
-    private void measureRound(List<WebSessions> all, boolean isReversed) throws IOException {
-        List<Turn> closedLoops = new ArrayList<>();
+    private List<Load> smallLoads(List<WebSessions> sessions) {
+        List<Load> loads = new ArrayList<>();
         for (int percent : writePercents) {
-            String load = percent == 0 ? "only reads" : percent == 100 ? "only writes" : percent + " % writes";
-            List<Turn> turns = takeTurns(
-                    all, isReversed, percent, (server, script) -> CheckedLoad.closedLoop(server, script, seconds));
-            addRow(load + ": requests/s", turns, turn -> turn.result.perSecond());
-            if (chosen.contains(Side.GRAPEVINE) && sides.size() > 1) {
-                double ours = turns.get(0).result.perSecond();
-                addRow(load + ": Grapevine's divided by theirs", turns, turn -> ours / turn.result.perSecond());
+            String name = percent == 0 ? "only reads" : percent == 100 ? "only writes" : percent + " % writes";
+            loads.add(new Load(name, 0, mix(sessions, percent)));
+        }
+        loads.add(serviceLoad("read and renew", sessions, WebSessions::renewals));
+        loads.add(serviceLoad("count", sessions, WebSessions::additions));
+        loads.add(serviceLoad(
+                "a batch of " + BATCH_SIZE + " reads",
+                sessions,
+                (entries, calls) -> entries.batches(calls, BATCH_SIZE)));
+        return loads;
+    }
+
+    private static Load serviceLoad(
+            String name, List<WebSessions> sessions, BiFunction<WebSessions, ServiceCalls, CheckedLoad.Script> script) {
+        return new Load(
+                name,
+                0,
+                sessions.stream()
+                        .filter(entries -> entries.copies() instanceof ServiceCalls)
+                        .map(entries -> new SideLoad(entries, script.apply(entries, (ServiceCalls) entries.copies()))));
+    }
+
+    private List<Load> largeLoads() throws IOException {
+        List<Load> loads = new ArrayList<>();
+        for (int kilobytes : pageKilobytes) {
+            List<WebSessions> pages = new ArrayList<>();
+            for (HttpCopies side : sides) {
+                if (side.forgetsOldValues()) {
+                    pages.add(WebSessions.ofSize(side, 1_000 * kilobytes));
+                }
             }
-            addRow(load + ": CPU µs per request", turns, turn -> turn.cpuNanos / 1e3 / turn.result.requestCount());
-            addRow(
-                    load + ": JIT compilers, % more CPU",
-                    turns,
-                    turn -> 100.0 * turn.compilerNanos / Math.max(1, turn.cpuNanos));
-            closedLoops = turns;
+            loads.add(new Load("`PUT` of " + ResultTable.number(kilobytes) + " KB", 0, mix(pages, 100)));
         }
-        List<Turn> paced = takeTurns(
-                all,
-                isReversed,
-                PACED_WRITE_PERCENT,
-                (server, script) -> CheckedLoad.paced(server, script, rate, seconds));
-        String load = String.format(Locale.ROOT, "%,d requests/s, %d %% writes", rate, PACED_WRITE_PERCENT);
-        addRow(load + ": p50, ms", paced, turn -> turn.result.latencies().millis(0.5));
-        addRow(load + ": p99, ms", paced, turn -> turn.result.latencies().millis(0.99));
-        addRow("resident memory per copy, MB", closedLoops, turn -> turn.residentBytes / 1e6 / HttpCopies.SERVERS);
+        return loads;
     }
 
-    /** Puts a load on one side after the other. The result has the order of {@link #sides}. */
-    private static List<Turn> takeTurns(List<WebSessions> all, boolean isReversed, int writePercent, Load load)
-            throws IOException {
-        Turn[] turns = new Turn[all.size()];
-        for (int i = 0; i < turns.length; i++) {
-            int index = isReversed ? turns.length - 1 - i : i;
-            HttpCopies side = all.get(index).copies();
-            InetSocketAddress server = target(side);
-            long cpuNanos = side.cpuNanos();
-            long compilerNanos = side.compilerNanos();
-            CheckedLoad.Result result = load.run(server, all.get(index).mix(writePercent));
-            turns[index] = new Turn(
-                    side.name(),
-                    result,
-                    side.cpuNanos() - cpuNanos,
-                    side.compilerNanos() - compilerNanos,
-                    side.residentBytes());
-        }
-        return List.of(turns);
+    private static Stream<SideLoad> mix(List<WebSessions> all, int writePercent) {
+        return all.stream().map(entries -> new SideLoad(entries, entries.mix(writePercent)));
     }
 
-    private void addRow(String row, List<Turn> turns, ToDoubleFunction<Turn> figure) {
-        turns.forEach(turn -> table.add(row, turn.side, figure.applyAsDouble(turn)));
+    private void warmUp(List<Load> loads, double maxSeconds) throws IOException {
+        for (HttpCopies side : sides) {
+            List<SideLoad> own = loads.stream()
+                    .flatMap(load -> load.requests.stream())
+                    .filter(each -> each.entries.copies() == side)
+                    .toList();
+            if (!own.isEmpty()) {
+                WarmUp warmUp =
+                        WarmUp.of(side, own.stream().map(SideLoad::script).toList(), maxSeconds);
+                warmUps.merge(side.name(), warmUp, WarmUp::plus);
+                own.forEach(each -> each.entries.awaitLastWrite());
+            }
+        }
+    }
+
+    /** In each round, puts each load on one side after the other. */
+    private void takeTurns(List<Load> loads) throws IOException {
+        for (int round = 0; round < rounds; round++) {
+            for (Load load : loads) {
+                int count = load.requests.size();
+                for (int i = 0; i < count; i++) {
+                    // No side always follows the same one, whose background work may still go on.
+                    Turn turn = takeTurn(load.requests.get(round % 2 == 1 ? count - 1 - i : i), load.perSecond, round);
+                    System.err.println(
+                            load.name + ", " + turn.side + ": " + ResultTable.number(turn.result.perSecond()) + "/s");
+                    load.turns.add(turn);
+                }
+            }
+        }
+    }
+
+    private Turn takeTurn(SideLoad requests, int perSecond, int round) throws IOException {
+        HttpCopies side = requests.entries.copies();
+        TimedScript script = new TimedScript(side, requests.script);
+        CheckedLoad.Result result = perSecond == 0
+                ? CheckedLoad.closedLoop(side.target(), script, seconds)
+                : CheckedLoad.paced(side.target(), script, perSecond, seconds);
+        long residentBytes = side.residentBytes();
+        requests.entries.awaitLastWrite();
+        long cpuNanos = side.cpuNanos() - script.cpuNanos;
+        return new Turn(
+                side.name(), round, result, cpuNanos, side.compilerNanos() - script.compilerNanos, residentBytes);
+    }
+
+    /** Notes the CPU times of a side once the connections are open, so that TLS handshakes do not count. */
+    private static final class TimedScript implements CheckedLoad.Script {
+        private final HttpCopies side;
+        private final CheckedLoad.Script script;
+        private long cpuNanos;
+        private long compilerNanos;
+
+        TimedScript(HttpCopies side, CheckedLoad.Script script) {
+            this.side = side;
+            this.script = script;
+        }
+
+        @Override
+        public void onStart() {
+            cpuNanos = side.cpuNanos();
+            compilerNanos = side.compilerNanos();
+        }
+
+        @Override
+        public @Nullable HttpCall next(int connection) {
+            return script.next(connection);
+        }
+    }
+
+    private void addRows(Load load) {
+        Map<String, Series> rates = addRow(load.name + ": requests/s", load, turn -> turn.result.perSecond());
+        Series ours = rates.get(GrapevineCopies.NAME);
+        if (ours != null && rates.size() > 1) {
+            String row = load.name + ": Grapevine's divided by theirs";
+            rates.forEach((side, theirs) -> table.add(row, side, ours.median() / theirs.median()));
+        }
+        addRow(load.name + ": CPU µs per request", load, turn -> turn.cpuNanos / 1e3 / turn.result.requestCount());
+    }
+
+    private void addCompilerRow(List<Load> loads) {
+        for (HttpCopies side : sides) {
+            for (int round = 0; round < rounds; round++) {
+                long cpuNanos = 0;
+                long compilerNanos = 0;
+                for (Load load : loads) {
+                    for (Turn turn : load.turns) {
+                        if (turn.round == round && turn.side.equals(side.name())) {
+                            cpuNanos += turn.cpuNanos;
+                            compilerNanos += turn.compilerNanos;
+                        }
+                    }
+                }
+                table.add("JIT compilers, % more CPU", side.name(), 100.0 * compilerNanos / Math.max(1, cpuNanos));
+            }
+        }
+    }
+
+    /** Returns the figures by side. */
+    private Map<String, Series> addRow(String row, Load load, ToDoubleFunction<Turn> figure) {
+        Map<String, Series> bySide = new LinkedHashMap<>();
+        load.turns.forEach(
+                turn -> bySide.computeIfAbsent(turn.side, any -> new Series()).add(figure.applyAsDouble(turn)));
+        bySide.forEach((side, series) -> table.add(row, side, series));
+        return bySide;
     }
 
     private String measurePartition(Path directory) throws IOException, InterruptedException, ExecutionException {
         try (Namespaces namespaces = Namespaces.make(HttpCopies.SERVERS, new Random())) {
             try {
-                start(Host.in(namespaces), directory);
+                start(Host.in(namespaces), directory, null);
                 return MinoritySide.measure(namespaces, sides, partitionSeconds, table);
             } finally {
                 stop();
             }
         }
-    }
-
-    private static InetSocketAddress target(HttpCopies side) {
-        return side.address(side.bestServer());
     }
 }

@@ -92,6 +92,24 @@ final class LongLinks implements AutoCloseable {
         return NETWORK + namespace + "." + (number + 1);
     }
 
+    /** Sets the delay of all links. */
+    void setDelay(int delay) {
+        for (int[] from : delays) {
+            Arrays.fill(from, delay);
+        }
+    }
+
+    /** Lets TCP send packets as large as on loopback, so that this process has few to forward. */
+    void useLargestPackets() {
+        for (int i = 0; i < files.length; i++) {
+            inside(i, "ip", "link", "set", device(i), "mtu", Integer.toString(MOST_PACKET_BYTES));
+        }
+    }
+
+    private static String device(int namespace) {
+        return "gvf" + ProcessHandle.current().pid() + "t" + namespace;
+    }
+
     /** How many packets were sent so far, with the lost ones. */
     long packets() {
         return packets.get();
@@ -104,7 +122,7 @@ final class LongLinks implements AutoCloseable {
 
     /** The device vanishes with its namespace, or when this process ends. */
     private int open(int namespace, int addresses) {
-        String name = "gvf" + ProcessHandle.current().pid() + "t" + namespace;
+        String name = device(namespace);
         ByteBuffer request = ByteBuffer.allocate(INTERFACE_REQUEST_BYTES).order(ByteOrder.nativeOrder());
         request.put(name.getBytes(StandardCharsets.US_ASCII)).putShort(FLAGS_AT, PLAIN_PACKETS);
         int file = C.open(DEVICE, READ_AND_WRITE);

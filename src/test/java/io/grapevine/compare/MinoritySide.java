@@ -82,6 +82,6 @@ final class MinoritySide {
 
     private static CheckedLoad.Result run(WebSessions sessions, int writePercent, int seconds) throws IOException {
         return CheckedLoad.countingFailures(
-                sessions.copies().address(ISOLATED), sessions.mix(writePercent), PER_SECOND, seconds, TIMEOUT);
+                sessions.copies().endpoint(ISOLATED), sessions.mix(writePercent), PER_SECOND, seconds, TIMEOUT);
     }
 }

@@ -19,6 +19,11 @@ final class ResultTable {
         rows.computeIfAbsent(row, any -> new LinkedHashMap<>()).computeIfAbsent(column, any -> new Series()).add(value);
     }
 
+    /** Adds the results of all rounds. */
+    void add(String row, String column, Series rounds) {
+        rows.computeIfAbsent(row, any -> new LinkedHashMap<>()).put(column, rounds);
+    }
+
     /**
      * Stores the table in a document, and prints it.
      *

@@ -19,7 +19,7 @@ import redis.clients.jedis.JedisClientConfig;
  * One Webdis before a Redis primary with two replicas, without persistence. A write waits for no replica. Webdis runs
  * beside the first replica, and reaches the primary through a Unix socket if all share a host.
  */
-final class WebdisCopies extends HttpCopies {
+final class WebdisCopies extends HttpCopies implements ServiceCalls {
 
     private static final int PRIMARY = SERVERS - 1;
 
@@ -36,6 +36,8 @@ final class WebdisCopies extends HttpCopies {
             List<String> command =
                     new ArrayList<>(List.of("redis-server", "--bind", host(server), "--port", port(server)));
             command.addAll(List.of("--protected-mode", "no", "--repl-diskless-sync-delay", "0", "--save", ""));
+            // A replica that falls behind must not be dropped, or it would skip its share of the work.
+            command.addAll(List.of("--client-output-buffer-limit", "replica", "0", "0", "0"));
             command.addAll(List.of("--dir", directory.toString(), "--dbfilename", server + ".rdb"));
             command.addAll(
                     server == PRIMARY
@@ -107,5 +109,25 @@ final class WebdisCopies extends HttpCopies {
     @Override
     HttpCall get(String key, String value) {
         return HttpCall.get("/GET/" + key + ".txt", (status, body) -> status == 200 && body.equals(value));
+    }
+
+    @Override
+    public HttpCall readAndRenew(String key, String value) {
+        String target = "/GETEX/" + key + "/EX/" + TTL_SECONDS + ".txt";
+        return HttpCall.get(target, (status, body) -> status == 200 && body.equals(value));
+    }
+
+    /** Without a limit or a TTL, which would need a script. */
+    @Override
+    public HttpCall count(String key, long sum) {
+        return HttpCall.get(
+                "/INCR/" + key + ".txt", (status, body) -> status == 200 && body.equals(Long.toString(sum)));
+    }
+
+    @Override
+    public HttpCall getAll(List<String> keys, List<String> values) {
+        String expected = "{\"MGET\":[\"" + String.join("\",\"", values) + "\"]}";
+        return HttpCall.get(
+                "/MGET/" + String.join("/", keys), (status, body) -> status == 200 && body.equals(expected));
     }
 }
