@@ -146,7 +146,12 @@ final class OwnWrites {
         List<Entry> copies = new ArrayList<>(List.of(old));
         copies.addAll(siblings.copiesBeside(old));
         copies.removeIf(copy -> copy.isExpired(now.nanos()));
-        copies.forEach(copy -> clock.observe(Math.max(Ttl.of(copy).id(), copy.timestamp())));
+        for (Entry copy : copies) {
+            // Elsewhere, a sibling may be extended to the TTL that this touch replaces.
+            Ttl replaced = Ttl.of(copy);
+            boolean mayBeCopied = copy.kind() == EntryKind.TYPED && !copy.wasTouched();
+            clock.observe(Math.max(mayBeCopied ? replaced.extensionId() : replaced.id(), copy.timestamp()));
+        }
         long touch = clock.touch(now);
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         copies.replaceAll(copy -> copy.touched(touch, deadlineNanos));

@@ -83,6 +83,10 @@ record Ttl(long timestamp, long touch, long deadlineNanos) {
      * touch that this node has missed, and it {@linkplain #overrides overrides} nothing.
      */
     Ttl extendTo(long laterDeadlineNanos) {
-        return new Ttl(timestamp, HybridClock.asFirstTtl(id() + 1), laterDeadlineNanos);
+        return new Ttl(timestamp, extensionId(), laterDeadlineNanos);
+    }
+
+    long extensionId() {
+        return HybridClock.asFirstTtl(id() + 1);
     }
 }

@@ -69,6 +69,10 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.startMillis() < membership.self().startMillis();
         });
+        replication.gossip().setReportsAbsenceTo(peer -> {
+            MemberRecord member = replication.expiry().isAnyAbsent() ? membership.member(peer) : null;
+            return member != null && member.can(MemberTraits.NAMED_VALUES);
+        });
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;

@@ -78,7 +78,12 @@ public final class SessionCheck {
     }
 
     private long everywhereMillis() {
-        return replication.expiry().isAnyAbsent() ? 0 : queries.everywhereMillis(memberCount.getAsInt());
+        long millis = queries.everywhereMillis(memberCount.getAsInt());
+        return millis == 0 || isAnyAbsent() ? 0 : millis;
+    }
+
+    private boolean isAnyAbsent() {
+        return replication.expiry().isAnyAbsent() || queries.isAnyMissedByPeer();
     }
 
     private boolean isFresh(Now now, SeenKey seen) {
@@ -119,7 +124,7 @@ public final class SessionCheck {
      */
     private boolean isGoneEverywhere(Now now, Dot dot) {
         fetchLater(now, dot);
-        if (!fetched || replication.expiry().isAnyAbsent() || queries.livingCount() != memberCount.getAsInt()) {
+        if (!fetched || isAnyAbsent() || queries.livingCount() != memberCount.getAsInt()) {
             return false;
         }
         CopyQuery search = searches.computeIfAbsent(

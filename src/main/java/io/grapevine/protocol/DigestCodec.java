@@ -50,6 +50,7 @@ final class DigestCodec {
     private static final int BUSY_BIT = 1;
     private static final int READY_BIT = 2;
     private static final int FULL_BIT = 4;
+    private static final int MISSES_MEMBER_BIT = 8;
     /** Shares a byte with the depth. */
     private static final int ALL_BIT = 0x80;
 
@@ -58,7 +59,8 @@ final class DigestCodec {
     static void write(ByteWriter out, Gossip gossip) {
         out.u8((gossip.busy() ? BUSY_BIT : 0)
                 | (gossip.ready() ? READY_BIT : 0)
-                | (gossip.full() ? FULL_BIT : 0));
+                | (gossip.full() ? FULL_BIT : 0)
+                | (gossip.missesMember() ? MISSES_MEMBER_BIT : 0));
         out.fixed64(gossip.digest());
         out.fixed32(gossip.membersHash());
         out.count(gossip.liveBytes());
@@ -71,7 +73,7 @@ final class DigestCodec {
 
     static Gossip gossip(ByteReader in) throws MalformedDatagramException {
         int flags = in.u8();
-        if ((flags & ~(BUSY_BIT | READY_BIT | FULL_BIT)) != 0) {
+        if ((flags & ~(BUSY_BIT | READY_BIT | FULL_BIT | MISSES_MEMBER_BIT)) != 0) {
             throw in.malformed("unknown bits in gossip");
         }
         long digest = in.fixed64();
@@ -83,7 +85,8 @@ final class DigestCodec {
         boolean busy = (flags & BUSY_BIT) != 0;
         boolean ready = (flags & READY_BIT) != 0;
         boolean full = (flags & FULL_BIT) != 0;
-        return new Gossip(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag);
+        return new Gossip(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag,
+                (flags & MISSES_MEMBER_BIT) != 0);
     }
 
     /** Selects origins: by depth, a prefix of 5 bits per step of depth, and whether to include origins without live entries. */

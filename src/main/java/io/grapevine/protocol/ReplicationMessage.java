@@ -322,6 +322,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param seenCount how many dots the sender has seen, of all origins
      * @param digestTag equal for nodes that compute the same digests, because their {@code gossip.salt} is the same; 0
      *     if it is not sent, as before version 3 of the protocol
+     * @param missesMember whether the sender knows of an absent member. Build 56d1196f cannot read the message if so
      */
     record Gossip(
             long digest,
@@ -332,12 +333,19 @@ public sealed interface ReplicationMessage extends NodeMessage {
             boolean full,
             long wallMillis,
             long seenCount,
-            int digestTag)
+            int digestTag,
+            boolean missesMember)
             implements ReplicationMessage {
 
         public Gossip {
             require(liveBytes >= 0 && wallMillis >= 0, "bytes and wall clock are at least 0");
             require(seenCount >= 0, "a count is at least 0");
+        }
+
+        /** The message of a sender that misses no member. */
+        public Gossip(long digest, long liveBytes, int membersHash, boolean busy, boolean ready, boolean full,
+                long wallMillis, long seenCount, int digestTag) {
+            this(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag, false);
         }
     }
 

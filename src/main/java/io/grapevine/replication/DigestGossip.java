@@ -5,6 +5,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,7 @@ public final class DigestGossip {
     private final ReplicationOutput wire;
 
     private int membersHash;
+    private Predicate<Origin> reportsAbsenceTo = peer -> false;
     private boolean mustAskAll;
     private long lastDigest;
     private int activeIntervals = ACTIVE_INTERVALS;
@@ -62,6 +64,11 @@ public final class DigestGossip {
 
     public void onMembersHash(int hash) {
         membersHash = hash;
+    }
+
+    /** Sets which peers are told that this node {@linkplain Gossip#missesMember misses a member}. */
+    public void setReportsAbsenceTo(Predicate<Origin> peers) {
+        reportsAbsenceTo = peers;
     }
 
     /** Something has changed, so that digests may differ. */
@@ -177,7 +184,8 @@ public final class DigestGossip {
                 readiness.isFull(),
                 Math.max(0, now.wallMillis()),
                 map.seenCount(),
-                map.digestTag());
+                map.digestTag(),
+                peerState != null && reportsAbsenceTo.test(peerState.origin));
     }
 
     /**

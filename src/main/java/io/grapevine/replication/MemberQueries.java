@@ -99,6 +99,11 @@ public final class MemberQueries {
         return 1 + peerTable.size();
     }
 
+    /** Whether a peer knows of an absent member. This node does not if it has started since that member was lost. */
+    public boolean isAnyMissedByPeer() {
+        return peerTable.met().anyMatch(PeerState::missesMember);
+    }
+
     /** Ends a query: its members are not asked any more. */
     public void end(CopyQuery query) {
         copies.end(query);

@@ -32,6 +32,7 @@ final class PeerState {
     private boolean gossiped;
     private boolean full;
     private boolean busy;
+    private boolean missesMember;
     private boolean hasSaidDigest;
     boolean told;
     boolean differs;
@@ -80,6 +81,7 @@ final class PeerState {
         row.ready = said.ready();
         full = said.full();
         busy = said.busy();
+        missesMember = said.missesMember();
         liveBytes = said.liveBytes();
         membersHash = said.membersHash();
     }
@@ -142,6 +144,10 @@ final class PeerState {
 
     boolean isBusy() {
         return busy;
+    }
+
+    boolean missesMember() {
+        return missesMember;
     }
 
     long liveBytes() {

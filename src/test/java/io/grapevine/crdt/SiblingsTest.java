@@ -102,6 +102,18 @@ final class SiblingsTest {
 
     /** Otherwise a part of the value would be missing after the first deadline. */
     @Test
+    void aTouchOutranksTheExtensionToTheTtlThatItHasReplaced() {
+        MapChange longer = typed(one, "a", 70 * SECOND);
+        typed(other, "b", 2 * SECOND);
+        List<Entry> touched = one.touch(now(), one.siblings(key, now().nanos()).get(0), 5 * SECOND);
+        send(longer, other);
+        other.merge(now(), touched.get(0).version(now()), List.of());
+        assertThat(other.siblings(key, now().nanos()))
+                .extracting(entry -> entry.leftNanos(now().nanos()))
+                .containsExactly(5 * SECOND, 5 * SECOND);
+    }
+
+    @Test
     void copiesExpireTogether() {
         MapChange shorter = typed(one, "a", 10 * SECOND);
         MapChange longer = typed(other, "b", 100 * SECOND);

@@ -49,7 +49,11 @@ final class OperatorMutants {
                 scenario("a node is ready before it has the TTLs", "aRestartedNodeHasAllTtlsWhenItTurnsReady")
                         .edit("replication/Replication.java", "antiEntropy.setAwaited(readiness::needsExchange);", ""),
                 scenario("a session ignores an absent member", "aSessionWaitsForTheStoppedNodeThatHasItsWrite")
-                        .edit(SESSION, "!fetched || replication.expiry().isAnyAbsent()", "!fetched"));
+                        .edit(SESSION, "!fetched || isAnyAbsent()", "!fetched"),
+                scenario(
+                                "a restarted node prunes tokens",
+                                "aRestartedNodeKeepsTheTokenForAnAbsentMemberThatOnlyItsPeersKnow")
+                        .edit(SESSION, " || queries.isAnyMissedByPeer()", ""));
     }
 
     private static Mutant inserted(String name, String file, String after, String bug) {

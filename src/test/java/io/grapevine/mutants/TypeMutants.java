@@ -70,7 +70,7 @@ final class TypeMutants {
                         .edit("crdt/ValueOrder.java", "return 0;",
                                 "return Long.compare(one.timestamp(), other.timestamp());"),
                 Mutant.ofTest("types: copies expire one by one", "crdt.SiblingsTest", "copiesExpireTogether")
-                        .edit("crdt/Ttl.java", "+ 1), laterDeadlineNanos);", "+ 1), deadlineNanos);"),
+                        .edit("crdt/Ttl.java", "extensionId(), laterDeadlineNanos);", "extensionId(), deadlineNanos);"),
                 Mutant.ofTest("types: a merge looks at parts that both copies share", "types.ValueSizeTest", "changingOneItemOfManyCostsLittle")
                         .edit("types/TreeDifference.java", "if (mine == theirs) {", "if (mine == theirs && mine == null) {")
                         .edit("types/TreeDifference.java", "start = one.sameFirst(other);", "start = 0;")

@@ -113,7 +113,8 @@ public final class RandomMessages {
             case BATCH -> new Batch(random.nextInt(), number(), list(8, this::item));
             case BATCH_ACK -> new BatchAck(random.nextInt(), number(), chance());
             case GOSSIP -> new Gossip(
-                    random.nextLong(), count(), random.nextInt(), chance(), chance(), chance(), count(), count(), random.nextInt());
+                    random.nextLong(), count(), random.nextInt(), chance(), chance(), chance(), count(), count(), random.nextInt(),
+                    chance());
             case ORIGIN_QUERY -> {
                 int depth = depth();
                 yield new OriginQuery(id(), depth, prefix(depth), chance());

@@ -53,7 +53,11 @@ final class MergedOperatorLaws {
         "100744, a put and a patch with the same timestamp were taken for one value",
         "103716, a session named only the newest of two concurrent versions",
         "103745, the feed missed that a tombstone had ended a part of a counter",
-        "201045, the model lacked exception E for a collection that was removed after its expiry"
+        "201045, the model lacked exception E for a collection that was removed after its expiry",
+        "104556, a restarted node pruned a session token although a member was absent",
+        "200942, the same with disks",
+        "200662, a touch was lost with the version that a late removal had ended",
+        "204557, a TTL that a sibling had extended outranked the touch that had replaced it"
     })
     void seedsThatFailedOnce(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();

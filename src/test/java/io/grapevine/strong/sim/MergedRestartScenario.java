@@ -10,12 +10,13 @@ import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What clients see of TTLs and sessions when nodes with disks stop and return. */
+/** What clients see of TTLs and sessions when nodes with disks are stopped or cut off, and return. */
 final class MergedRestartScenario {
 
     private static final int KEY_COUNT = 2_400;
@@ -86,6 +87,62 @@ final class MergedRestartScenario {
             Stories.machines(run, 1, 2).forEach(Machine::start);
             run.await("not ready", () -> node(run, 1).isReady() && node(run, 2).isReady(), run.cluster::describe);
             assertThat(isServed(run, node(run, 1), token, "0")).isFalse();
+        });
+    }
+
+    @Test
+    void aRestartedNodeKeepsTheTokenForAnAbsentMemberThatOnlyItsPeersKnow() {
+        restartWhileTheFourthIsCutOff((run, ofFourth) -> {
+            String token = inSession(run, 2, () -> key(run, 2, 0).put(2, 0, HOUR));
+            run.simulator.run(6 * SECOND);
+            ConsistentRequest next = node(run, 2).cache().consistency().request(token, "1".getBytes(UTF_8), null);
+            assertThat(next.tryRun(() -> () -> {})).isNotNull();
+            next.end();
+            assertThat(isServed(run, node(run, 4), next.token(), "0")).isFalse();
+        });
+    }
+
+    @Test
+    void aRestartedNodeWaitsForTheWriteOfAnAbsentMemberThatOnlyItsPeersKnow() {
+        restartWhileTheFourthIsCutOff((run, ofFourth) ->
+                assertThat(isServed(run, node(run, 2), ofFourth, "0")).isFalse());
+    }
+
+    /** The fourth node is no seed. The steps get the token of a write that only this node has. */
+    private static void restartWhileTheFourthIsCutOff(BiConsumer<Run, String> steps) {
+        simulate(4, run -> {
+            run.cluster.machines.forEach(machine -> machine.clock.setWallOffsetMillis(0));
+            Stories.cutOff(run, 4);
+            String token = inSession(run, 4, () -> key(run, 4, 0).put(1, 0, HOUR));
+            run.simulator.run(20 * SECOND);
+            stop(run, List.of(node(run, 2)));
+            run.cluster.machines.get(1).start();
+            awaitReady(run);
+            run.simulator.run(6 * SECOND);
+            steps.accept(run, token);
+        });
+    }
+
+    @Test
+    void anElementGetsTheTouchOfAVersionThatALateRemovalHasEnded() {
+        simulate(run -> {
+            key(run, 1, 0).add(ValueType.SET, 1, 0, HOUR);
+            run.simulator.run(SECOND);
+            Stories.cutOff(run, 2);
+            key(run, 1, 0).add(ValueType.SET, 2, 0, HOUR);
+            run.simulator.run(100 * MILLI);
+            Stories.cutOff(run, 1);
+            key(run, 2, 0).remove();
+            key(run, 3, 0).touch(60 * SECOND);
+            run.simulator.run(100 * MILLI);
+            key(run, 1, 0).add(ValueType.SET, 3, 0, HOUR);
+            run.faults.reconnect();
+            Stories.cutOff(run, 1);
+            run.simulator.run(3 * SECOND);
+            assertThat(key(run, 3, 0).read()).isNull();
+            run.faults.reconnect();
+            run.simulator.run(10 * SECOND);
+            assertThat(ttlSeconds(run, 0)).isBetween(40L, 50L);
         });
     }
 
@@ -198,7 +255,11 @@ final class MergedRestartScenario {
     }
 
     private static void simulate(Consumer<Run> steps) {
-        Stories.simulate(3, false, run -> {
+        simulate(3, steps);
+    }
+
+    private static void simulate(int size, Consumer<Run> steps) {
+        Stories.simulate(size, false, run -> {
             for (Machine machine : run.cluster.machines) {
                 machine.hasDisk = true;
                 machine.prefixes = List.of();
