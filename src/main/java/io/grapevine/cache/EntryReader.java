@@ -74,7 +74,7 @@ public final class EntryReader {
      * @param nanos when they are read, which decides what of the value has expired
      */
     MergedValue merged(List<Entry> copies, long nanos) {
-        return new MergedValue(decoded, copies, time, nanos);
+        return new MergedValue(decoded, map.values(), copies, time, nanos);
     }
 
     /** Remembers the value that a copy was made of. */

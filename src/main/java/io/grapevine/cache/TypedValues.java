@@ -3,7 +3,6 @@ package io.grapevine.cache;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.cache.values.MergedValue;
-import io.grapevine.cache.values.RemovedElements;
 import io.grapevine.cache.values.ValueLifetime;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -47,17 +46,11 @@ public final class TypedValues {
     private final OrMap map;
     private final WriteTarget staging;
     private final EncodedEdit edit = new EncodedEdit();
-    private final RemovedElements removed;
-    private final LateChanges lateChanges;
 
     TypedValues(ByteKeyCache cache) {
         this.cache = cache;
         this.map = cache.driver().map();
         this.staging = cache.staging;
-        this.removed = new RemovedElements(cache.driver().call((node, now) -> node.memoryGuard().maxBytes()));
-        this.lateChanges = new LateChanges(cache, removed);
-        cache.driver().run((node, now) -> node.replication().writes()
-                .setMergedListener((later, copy) -> onMerged(node, later, copy)));
     }
 
     /**
@@ -67,7 +60,7 @@ public final class TypedValues {
     public <V extends TypedValue> @Nullable WriteResult removeElements(byte[] key, V empty, List<byte[]> elements, BiFunction<V, Write, V> change) {
         return cache.driver().call((node, now) -> {
             WriteResult result = change(key, empty, WriteOptions.FOREVER, change);
-            rememberRemoval(node, now, cache.key(key), empty.type(), elements);
+            node.staging().onElementsRemoved(now, cache.key(key), empty.type(), elements);
             return result;
         });
     }
@@ -76,32 +69,7 @@ public final class TypedValues {
     @Deprecated
     public void onRemoved(byte[] key, List<byte[]> elements) {
         cache.driver().run((node, now) -> List.of(TypedValue.Type.HASH, TypedValue.Type.SET, TypedValue.Type.SORTED_SET)
-                .forEach(type -> rememberRemoval(node, now, cache.key(key), type, elements)));
-    }
-
-    private void rememberRemoval(Node node, Now now, Key key, TypedValue.Type type, List<byte[]> elements) {
-        if (!map.isStrong(key)) {
-            long timestamp = map.hlc().tick(now);
-            staging.whenReleased(now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
-                removed.add(key.hash(), type, elements, timestamp);
-                node.replication().writes().shareClock(later);
-            });
-        }
-    }
-
-    /** A copy of a value has arrived from another node. */
-    private void onMerged(Node node, Now now, Entry copy) {
-        boolean mayBeEmpty = copy.isEmptied() || TypedCopies.isOfType(copy, TypedValue.Type.DOCUMENT);
-        if (mayBeEmpty && isBesideEmptied(copy, now)) {
-            // What another node has written into a document while that was removed would keep the key in lists.
-            removeEmpty(node, now, map.keyAt(copy.address()));
-        }
-        lateChanges.onMerged(node, now, copy);
-    }
-
-    private boolean isBesideEmptied(Entry copy, Now now) {
-        List<Entry> copies = map.copies(copy, now.nanos());
-        return copies.size() > 1 && copies.stream().anyMatch(Entry::isEmptied) && cache.entries().merged(copies, now.nanos()).isReadable();
+                .forEach(type -> node.staging().onElementsRemoved(now, cache.key(key), type, elements)));
     }
 
     /**
@@ -129,14 +97,13 @@ public final class TypedValues {
      * different fields their deadlines.
      */
     private void removeEmpty(Key key) {
-        cache.driver().run((node, now) -> removeEmpty(node, now, key));
-    }
-
-    private void removeEmpty(Node node, Now now, Key key) {
-        List<Entry> found = shown(key, now.nanos());
-        if (!node.typedWrites().keepsExpiredFields(found) || cache.entries().merged(found, now.nanos()).stored().isEmpty()) {
-            removeEmpty(node, now, key, found, false);
-        }
+        cache.driver().run((node, now) -> {
+            List<Entry> found = shown(key, now.nanos());
+            if (!node.typedWrites().keepsExpiredFields(found)
+                    || cache.entries().merged(found, now.nanos()).stored().isEmpty()) {
+                removeEmpty(node, now, key, found, false);
+            }
+        });
     }
 
     /** @param isOfClient false if the node only tidies up, which must not outrank what clients write meanwhile */

@@ -4,8 +4,10 @@ import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.base.VersionContext;
 import io.grapevine.store.StoredEntry;
 import io.grapevine.store.StoredOrigin;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.store.block.LargeContent;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Each lookup returns a new copy, which any thread may read and keep. {@link StoredEntry} has the fields, and says how copies behave.
  */
 public sealed class Entry extends StoredEntry implements Version permits TouchedEntry {
+
+    private @Nullable VersionContext context;
 
     /** @param content a block or a {@link LargeContent} */
     Entry(Object content, @Nullable OriginState originState, long number, long timestamp, long deadlineNanos, long keyHash) {
@@ -93,9 +97,17 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
         return touch() != 0 && !HybridClock.isFirstTtl(touch());
     }
 
-    /** Whether this entry was touched after the TTL of another version, which is of the given value, was set. */
-    public boolean overridesTtlOf(Entry other, ValueId otherValue) {
-        return Ttl.of(this).overrides(Ttl.of(other), otherValue);
+    /** When the TTL of this version of a value was set. A later touch of that value overrides it. */
+    public long ttlSetAt(ValueId value) {
+        return Ttl.of(this).setAt(value);
+    }
+
+    @Override
+    public @Nullable VersionContext context(CopyReader reader) {
+        if (context == null && kind() == EntryKind.TYPED) {
+            context = reader.contextOf(this);
+        }
+        return context;
     }
 
     /** For the writing thread, before the entry is in the map. */

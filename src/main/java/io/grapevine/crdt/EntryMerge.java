@@ -177,13 +177,12 @@ final class EntryMerge {
      */
     private boolean containsOwnWrites(
             VersionedEntry version, @Nullable Entry rival, List<Entry> others, List<Dot> kills) {
-        CopyReader reader = values.reader();
         for (int i = -1; i < others.size(); i++) {
             Entry live = i < 0 ? rival : others.get(i);
             if (live != null
                     && live.isComplete()
-                    && reader.lastWrite(version, own.get()) == reader.lastWrite(live, own.get())
-                    && (contains(kills, live) || reader.containsWrites(version, live))) {
+                    && values.lastWrite(version, own.get()) == values.lastWrite(live, own.get())
+                    && (contains(kills, live) || values.contains(version, live))) {
                 return true;
             }
         }

@@ -49,7 +49,7 @@ final class EntryStore implements EntrySlots.Owner {
     private final PinnedEntries pinned = new PinnedEntries();
     private final VictimSampler<Entry> victims;
     private final SingleWriterCounter switches = new SingleWriterCounter();
-    private final ValueOrder values = new ValueOrder(CopyReader.NONE);
+    private final ValueOrder values = new ValueOrder(copy -> null);
     private final MapObservers observers;
     private @Nullable CopyObserver copyObserver;
     /** Set once, before other threads get the map. Null if no key can be strong. */

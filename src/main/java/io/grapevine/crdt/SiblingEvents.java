@@ -85,7 +85,7 @@ final class SiblingEvents {
     /** A version that was replaced changes nothing, but one that ends for another reason may have hidden elements. */
     private boolean mayChangeValue(Entry gone, @Nullable RemovalCause cause, List<Entry> others) {
         return cause == RemovalCause.EXPIRED || gone.isEmptied() && cause != RemovalCause.OVERWRITTEN
-                || others.stream().noneMatch(sibling -> values.reader().containsWrites(sibling, gone));
+                || others.stream().noneMatch(sibling -> values.contains(sibling, gone));
     }
 
     private List<Entry> othersOf(Entry entry) {
@@ -99,14 +99,7 @@ final class SiblingEvents {
         return all;
     }
 
-    /** The first version with elements that no tombstone among them has removed; null if there is none. */
     private @Nullable Entry shown(List<Entry> versions) {
-        for (Entry version : versions) {
-            if (!version.isEmptied() && versions.stream().noneMatch(other -> other.isEmptied()
-                    && other.isSameType(version) && values.reader().containsWrites(other, version))) {
-                return version;
-            }
-        }
-        return null;
+        return values.current(versions).stream().findFirst().orElse(null);
     }
 }

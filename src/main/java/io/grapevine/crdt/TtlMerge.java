@@ -49,7 +49,7 @@ final class TtlMerge {
         }
         // The versions have to expire together, because one may hide elements that the other still has.
         long laterNanos = Deadlines.later(own.deadlineNanos(), theirs.deadlineNanos());
-        boolean containsOther = values.reader().containsWrites(version, other);
+        boolean containsOther = values.contains(version, other);
         if (version.isEmptied()) {
             return containsOther ? own : own.until(laterNanos);
         }

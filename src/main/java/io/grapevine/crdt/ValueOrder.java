@@ -1,6 +1,8 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
+import io.grapevine.base.VersionContext;
 import io.grapevine.store.block.EntryKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +51,36 @@ public final class ValueOrder {
         if (version.kind() != EntryKind.TYPED) {
             return ValueId.ofPut(version.timestamp(), version.origin());
         }
-        ValueId id = reader.idOf(version);
-        return id != null ? id : ValueId.ofChange(version.timestamp(), 0, List.of());
+        VersionContext context = version.context(reader);
+        return context != null ? context.id() : ValueId.ofChange(version.timestamp(), 0, List.of());
+    }
+
+    /** As {@link VersionContext#contains}; false unless both are readable versions of one type. */
+    boolean contains(Version one, Version other) {
+        VersionContext mine = one.context(reader);
+        VersionContext theirs = other.context(reader);
+        return mine != null && theirs != null && one.isSameType(other) && mine.contains(theirs);
+    }
+
+    /** As {@link VersionContext#lastWrite}. */
+    long lastWrite(Version version, Origin run) {
+        VersionContext context = version.context(reader);
+        return context == null ? 0 : context.lastWrite(run);
+    }
+
+    /**
+     * The versions that add something to what clients see. That leaves out tombstones, and each version that a
+     * tombstone or a later version contains: during a repair, those arrive before the news that they have replaced it.
+     */
+    public <V extends Version> List<V> current(List<V> versions) {
+        return versions.stream()
+                .filter(version ->
+                        !version.isEmptied() && versions.stream().noneMatch(other -> supersedes(other, version)))
+                .toList();
+    }
+
+    private boolean supersedes(Version one, Version other) {
+        return (one.isEmptied() || one.timestamp() > other.timestamp()) && contains(one, other);
     }
 
     /** Returns a positive number if the first version wins, a negative one if it loses, and 0 if both stay. */

@@ -5,6 +5,7 @@ import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.VersionContext;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.LargeContent;
@@ -35,6 +36,7 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
     private byte @Nullable [] whole;
     /** What {@link #keyHash} has returned. */
     private long keyHash;
+    private @Nullable VersionContext context;
 
     /**
      * @param timestamp the hybrid logical timestamp, which together with the dot is the rank
@@ -138,6 +140,14 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
     @Override
     public long timestamp() {
         return timestamp;
+    }
+
+    @Override
+    public @Nullable VersionContext context(CopyReader reader) {
+        if (context == null && kind() == EntryKind.TYPED) {
+            context = reader.contextOf(this);
+        }
+        return context;
     }
 
     /** As {@link Entry#touch}. */

@@ -1,6 +1,7 @@
 package io.grapevine.node;
 
 import io.grapevine.base.ContentHash;
+import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
@@ -9,18 +10,30 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.ValueOrder;
 import io.grapevine.crdt.Version;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.EntryKind;
+import io.grapevine.types.TypedValue;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of values that have ended, by which {@link RemovedValues} recognizes late changes to them. While a key
+ * The record of values that have ended, by which {@link LateChanges} recognizes late changes to them. While a key
  * has a value, the rank of that value is enough. So a key needs a row only when it loses its value, or while a member
  * is absent.
  *
  * <p>For each key, the record has the timestamp up to which its values have ended. Removing a collection ends only the
  * elements that its node knew, so the record also has the version vectors of removed values.
+ *
+ * <pre>
+ * a version ends because               what has ended                         when that is recorded
+ * a client has removed it              its value, or a collection's writes    always
+ * a value of another type has won      its value and its writes               always
+ * a later value of its type has won    its value                              if an absent member may hold it
+ * it was evicted                       the values before it                   if an absent member may hold it
+ * of any other cause, such as expiry   the values before it                   always
+ * </pre>
  */
 public final class EndedValues {
 
@@ -29,6 +42,14 @@ public final class EndedValues {
     /** Stands for the first write of each writer that a run has in a value. */
     private static final long WHOLE_RUN = 0;
 
+    /** Past it, the oldest touch is forgotten, and a late change keeps the TTL that its node knew. */
+    private static final int MAX_TOUCHES = 1_024;
+
+    /** The touch of a removed collection, which still applies to the elements that outlive the removal. */
+    record Touch(ValueId value, long timestamp, long deadlineNanos) {}
+
+    final RemovedElements elements;
+    private final Map<Long, Touch> touches = new LruMap<>(MAX_TOUCHES);
     private final OrMap map;
     private final BooleanSupplier isAnyMemberAbsent;
     private final RemovalRecords removed;
@@ -43,6 +64,7 @@ public final class EndedValues {
     EndedValues(OrMap map, BooleanSupplier isAnyMemberAbsent, long maxBytes, Now now) {
         this.map = map;
         this.isAnyMemberAbsent = isAnyMemberAbsent;
+        elements = new RemovedElements(maxBytes);
         removed = new RemovalRecords(maxBytes, now);
         superseded = new RemovalRecords(maxBytes / SUPERSEDED_SHARE, now);
         lostTimestamp = map.hlc().at(now);
@@ -50,40 +72,53 @@ public final class EndedValues {
 
     /** As {@link io.grapevine.crdt.CopyObserver#onEnded}. */
     void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor) {
-        boolean changesType = successor != null && successor.typeLetter() != entry.typeLetter();
-        boolean isRoutine = successor != null ? !changesType : cause == RemovalCause.EVICTED;
-        if (isRoutine && !isAnyMemberAbsent.getAsBoolean() || entry.isStrong() || entry.isLocal()) {
+        if (entry.isStrong() || entry.isLocal()) {
             return;
         }
-        ValueId id = map.values().idOf(entry);
-        boolean mayBeHeld = id.firstBegan() <= lostTimestamp;
-        long until = id.endedUntil();
+        boolean isRemoved = cause == RemovalCause.REMOVED || successor != null && successor.isEmptied();
+        if (isRemoved
+                && entry.wasTouched()
+                && !entry.isEmptied()
+                && TypedCopies.typeOf(entry).isCollection()) {
+            touches.put(entry.keyHash(), new Touch(map.values().idOf(entry), entry.touch(), entry.deadlineNanos()));
+        }
         if (cause == RemovalCause.REMOVED) {
-            until = TypedCopies.typeOf(entry).isCollection() ? until : id.began();
-            removed.put(entry.keyHash(), until, mayBeHeld);
-            addElements(entry);
-            return;
-        } else if (successor != null) {
-            long successorBegan = map.values().idOf(successor).began();
-            if (successor.isStrong()
-                    || successorBegan <= id.began()
-                    || map.values().compare(successor, entry) == 0) {
-                return;
+            onRemoved(entry);
+        } else if (successor == null) {
+            if (cause != RemovalCause.EVICTED || mayBeHeldByAbsent(entry)) {
+                supersede(entry, map.values().idOf(entry).endedUntil());
             }
-            until = id.began();
-            if (changesType) {
-                addElements(entry);
+        } else if (successor.typeLetter() != entry.typeLetter()) {
+            if (isLaterValue(successor, entry)) {
+                supersede(entry, map.values().idOf(entry).began());
+                addWrites(entry);
             }
-        }
-        if (mayBeHeld || !isRoutine) {
-            superseded.put(entry.keyHash(), until, mayBeHeld && isAnyMemberAbsent.getAsBoolean());
+        } else if (mayBeHeldByAbsent(entry) && isLaterValue(successor, entry)) {
+            supersede(entry, map.values().idOf(entry).began());
         }
     }
 
-    void onTombstone(Entry tombstone) {
-        ValueId id = map.values().idOf(tombstone);
-        removed.put(tombstone.keyHash(), id.endedUntil(), id.firstBegan() <= lostTimestamp);
-        addElements(tombstone);
+    /** A version was removed, or a tombstone has become live, whose name says what it has ended. */
+    void onRemoved(Entry entry) {
+        ValueId id = map.values().idOf(entry);
+        boolean endsValue = !entry.isEmptied() && !TypedCopies.typeOf(entry).isCollection();
+        removed.put(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstBegan() <= lostTimestamp);
+        addWrites(entry);
+    }
+
+    private void supersede(Entry entry, long until) {
+        superseded.put(entry.keyHash(), until, mayBeHeldByAbsent(entry));
+    }
+
+    private boolean mayBeHeldByAbsent(Entry entry) {
+        return isAnyMemberAbsent.getAsBoolean() && map.values().idOf(entry).firstBegan() <= lostTimestamp;
+    }
+
+    private boolean isLaterValue(Entry successor, Entry entry) {
+        ValueOrder values = map.values();
+        return !successor.isStrong()
+                && values.idOf(successor).began() > values.idOf(entry).began()
+                && values.compare(successor, entry) != 0;
     }
 
     /** As {@link io.grapevine.crdt.CopyObserver#onLapsedRemoved}. */
@@ -96,14 +131,12 @@ public final class EndedValues {
                 timestamp <= lostTimestamp);
     }
 
-    /** Notes that all elements of a version were removed. */
-    void addElements(Entry version) {
-        if (version.kind() == EntryKind.TYPED) {
-            TypedCopies.visitWriters(
-                    version,
-                    (since, run, last) ->
-                            removed.put(ContentHash.of(version.keyHash(), since, run), last, since <= lostTimestamp));
-        }
+    /** Notes that all writes of a version were removed. */
+    void addWrites(Entry version) {
+        TypedCopies.visitWriters(
+                version,
+                (since, run, last) ->
+                        removed.put(ContentHash.of(version.keyHash(), since, run), last, since <= lostTimestamp));
     }
 
     /** This node has lost a member, or has disconnected from all. That may have happened some seconds ago. */
@@ -128,6 +161,17 @@ public final class EndedValues {
         return Math.max(removed.get(keyHash), superseded.get(keyHash));
     }
 
+    /** Whether a row may apply to a version. Quick, and false for most. */
+    boolean mayConcern(VersionedEntry version) {
+        if (isEmpty() || !version.kind().isOfClients()) {
+            return false;
+        }
+        long keyHash = map.keyHash(version);
+        long until = endedUntil(keyHash);
+        return until > 0 && map.values().idOf(version).began() <= until
+                || version.kind() == EntryKind.TYPED && hasRemovedWrites(keyHash, version, List.of());
+    }
+
     /**
      * Whether a version belongs to a value that has ended. What the map shows counts more than this record: a version
      * that continues or displaces a live value has not.
@@ -143,8 +187,34 @@ public final class EndedValues {
                                 && (values.idOf(entry).began() <= began || values.compare(version, entry) > 0));
     }
 
+    /** The touch of the last collection that was removed from a key; null if none is known. */
+    @Nullable
+    Touch removedTouch(long keyHash) {
+        return touches.get(keyHash);
+    }
+
+    /**
+     * Whether a version has writes that were removed.
+     *
+     * @param hiding other versions. Removed writes that one of them contains do not count: the join with it drops them
+     */
+    boolean hasRemovedWrites(long keyHash, Version version, List<Entry> hiding) {
+        boolean[] found = {false};
+        TypedCopies.visitWriters(version, (since, run, last) -> {
+            long until = removedUntil(keyHash, since, run);
+            found[0] |= until > 0
+                    && hiding.stream().noneMatch(other -> TypedCopies.containsWrite(other, since, run, until));
+        });
+        return found[0];
+    }
+
+    /** An empty value that takes the removed writes out of this one in a join; null if it has none. */
+    public @Nullable TypedValue tombstoneFor(long keyHash, TypedValue value) {
+        return value.tombstone((since, run) -> removedUntil(keyHash, since, run));
+    }
+
     /** The timestamp up to which the writes of one writer to a key were removed; 0 if none is known to be. */
-    public long removedUntil(long keyHash, long since, long run) {
+    private long removedUntil(long keyHash, long since, long run) {
         long ofRun = removed.get(ContentHash.of(keyHash, WHOLE_RUN, run));
         return Math.max(removed.get(ContentHash.of(keyHash, since, run)), ofRun >= since ? ofRun : 0);
     }

@@ -4,17 +4,16 @@ import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.UnreadableValueException;
-import io.grapevine.base.ValueId;
 import io.grapevine.crdt.CopyReader;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Version;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.VersionVector;
 import io.grapevine.types.Write;
 import io.grapevine.types.WriterVisitor;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TypedCopies {
 
-    /** How long an emptied value is kept at most, to tell other nodes which elements were removed. After that, {@link RemovedValues} remembers it. */
+    /** How long an emptied value is kept at most, to tell other nodes which elements were removed. After that, {@link EndedValues} remembers it. */
     public static final long EMPTIED_NANOS = 60_000_000_000L;
 
     private static final TypedValue.Type[] TYPES = TypedValue.Type.values();
@@ -60,7 +59,7 @@ public final class TypedCopies {
      *
      * @throws UnreadableValueException if this release cannot read one of the copies
      */
-    public static TypedValue merge(List<Entry> copies) {
+    public static TypedValue merge(List<? extends EntryBlock> copies) {
         TypedValue merged = decode(copies.get(0));
         for (int i = 1; i < copies.size(); i++) {
             merged = merged.join(decode(copies.get(i)));
@@ -71,22 +70,13 @@ public final class TypedCopies {
     /** Reads copies for the map. */
     public static final CopyReader READER = new CopyReader() {
         @Override
-        public long lastWrite(EntryBlock copy, Origin run) {
-            VersionVector vector = vectorOf(copy);
-            return vector == null ? 0 : vector.lastWrite(run);
-        }
-
-        @Override
-        public @Nullable ValueId idOf(EntryBlock copy) {
-            VersionVector vector = vectorOf(copy);
-            return vector == null || vector.isEmpty() ? null : vector.id(copy.isEmptied());
-        }
-
-        @Override
-        public boolean containsWrites(EntryBlock one, EntryBlock other) {
-            VersionVector mine = vectorOf(one);
-            VersionVector theirs = vectorOf(other);
-            return mine != null && theirs != null && mine.contains(theirs);
+        public @Nullable VersionVector contextOf(EntryBlock copy) {
+            try {
+                return copy.largeValue() instanceof TypedValue large ? VersionVector.of(large, copy.isEmptied())
+                        : VersionVector.read(copy.block(), copy.valueOffset(), copy.isEmptied());
+            } catch (InvalidValueException e) {
+                return null;
+            }
         }
 
         @Override
@@ -99,70 +89,27 @@ public final class TypedCopies {
         }
     };
 
-    /** Null if a later release has written the copy. The nodes of that release look after it. */
-    private static @Nullable VersionVector vectorOf(EntryBlock copy) {
-        try {
-            return copy.largeValue() instanceof TypedValue large ? large.vector()
-                    : VersionVector.read(copy.block(), copy.valueOffset());
-        } catch (InvalidValueException e) {
-            return null;
-        }
-    }
-
-    /** Visits the writers of a copy; none if this release cannot read it. */
-    static void visitWriters(EntryBlock copy, WriterVisitor visitor) {
-        VersionVector vector = vectorOf(copy);
-        if (vector != null) {
+    /** Visits the writers of a version; none if it is plain, or if this release cannot read it. */
+    static void visitWriters(Version version, WriterVisitor visitor) {
+        if (version.context(READER) instanceof VersionVector vector) {
             vector.visit(visitor);
         }
     }
 
-    /**
-     * The copies that add something to what clients see. That leaves out tombstones, and each copy that a tombstone or
-     * a later copy contains: during a repair, those arrive before the news that they have replaced it.
-     */
-    public static List<Entry> current(List<Entry> copies) {
-        List<@Nullable VersionVector> vectors = new ArrayList<>();
-        copies.forEach(copy -> vectors.add(vectorOf(copy)));
-        List<Entry> current = new ArrayList<>();
-        for (int i = 0; i < copies.size(); i++) {
-            Entry copy = copies.get(i);
-            VersionVector own = vectors.get(i);
-            boolean isSuperseded = copy.isEmptied();
-            for (int k = 0; k < copies.size() && own != null && !isSuperseded; k++) {
-                VersionVector other = vectors.get(k);
-                isSuperseded = (copies.get(k).isEmptied() || copies.get(k).timestamp() > copy.timestamp())
-                        && other != null && other.contains(own);
-            }
-            if (!isSuperseded) {
-                current.add(copy);
-            }
-        }
-        return current;
-    }
-
-    /** Whether a copy contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */
-    static boolean containsWrite(EntryBlock copy, long ofSince, long ofRun, long timestamp) {
+    /** Whether a version contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */
+    static boolean containsWrite(Version version, long ofSince, long ofRun, long timestamp) {
         boolean[] found = {false};
-        visitWriters(copy, (since, run, last) -> found[0] |= since == ofSince && run == ofRun && last >= timestamp);
+        visitWriters(version, (since, run, last) -> found[0] |= since == ofSince && run == ofRun && last >= timestamp);
         return found[0];
     }
 
-    /** As {@link #merge}, for copies that may not be in the map yet; null if this release cannot read one of them. */
+    /** As {@link #merge}; null if there is no copy, or if this release cannot read one. */
     public static @Nullable TypedValue mergeIfReadable(List<? extends EntryBlock> copies) {
-        TypedValue merged = null;
         try {
-            for (EntryBlock copy : copies) {
-                if (typeOf(copy) == TypedValue.Type.UNKNOWN) {
-                    return null;
-                }
-                TypedValue value = copy.largeValue() instanceof TypedValue large ? large : TypedValue.decode(typeOf(copy), copy.block(), copy.valueOffset());
-                merged = merged == null ? value : merged.join(value);
-            }
-        } catch (InvalidValueException e) {
+            return copies.isEmpty() ? null : merge(copies);
+        } catch (UnreadableValueException e) {
             return null;
         }
-        return merged;
     }
 
     /** The TTL of a write that replaces these copies and keeps their TTL: the longest of those with elements. */
@@ -219,12 +166,8 @@ public final class TypedCopies {
         };
     }
 
-    public static long latestTimestamp(List<Entry> entries) {
-        long latest = 0;
-        for (Entry entry : entries) {
-            latest = Math.max(latest, entry.timestamp());
-        }
-        return latest;
+    public static long latestTimestamp(List<? extends Version> versions) {
+        return versions.stream().mapToLong(Version::timestamp).max().orElse(0);
     }
 
     /** The type letter of a value: upper case if it has no elements. */
@@ -242,7 +185,7 @@ public final class TypedCopies {
         }
     }
 
-    private static TypedValue decode(Entry copy) {
+    private static TypedValue decode(EntryBlock copy) {
         if (copy.largeValue() instanceof TypedValue large) {
             return large;
         }
@@ -256,11 +199,13 @@ public final class TypedCopies {
         }
     }
 
-    private static UnreadableValueException unreadable(Entry copy, @Nullable InvalidValueException cause) {
+    private static UnreadableValueException unreadable(EntryBlock copy, @Nullable InvalidValueException cause) {
         String why = typeOf(copy) == TypedValue.Type.UNKNOWN
                 ? "has the type \"" + (char) copy.typeLetter() + "\", which a later release has added: ask a node of that release, or update this one"
                 : "is damaged, or a later release has written it";
-        UnreadableValueException unreadable = new UnreadableValueException("the value with the version " + copy.etag() + " " + why);
+        String version = copy instanceof Entry entry ? entry.etag() : copy.toString();
+        UnreadableValueException unreadable =
+                new UnreadableValueException("the value with the version " + version + " " + why);
         unreadable.initCause(cause);
         return unreadable;
     }

@@ -8,7 +8,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import org.jspecify.annotations.Nullable;
 
-/** Connects the map and replication to the parts that write values that merge without a client: {@link RemovedValues} and {@link ExpiredFields}. */
+/** Connects the map and replication to the parts that write values that merge without a client: {@link LateChanges} and {@link ExpiredFields}. */
 final class TypedUpkeep implements CopyObserver {
 
     /** Emptied values take at most this part of {@code cache.maxBytes}, or {@link #LEAST_EMPTIED_BYTES}. Past it, the oldest ones end early. */
@@ -17,18 +17,19 @@ final class TypedUpkeep implements CopyObserver {
 
     private final OrMap map;
     private final EndedValues endedValues;
-    private final RemovedValues removedValues;
+    private final LateChanges lateChanges;
     private final ExpiredFields expiredFields;
 
     TypedUpkeep(NodeParts parts, EndedValues endedValues, TypedWrites writes, long maxBytes, Now now) {
         this.map = parts.map;
         this.endedValues = endedValues;
-        removedValues = new RemovedValues(map, endedValues, writes, parts.replication.writes());
+        lateChanges = new LateChanges(map, endedValues, writes, parts.replication.writes());
         expiredFields = new ExpiredFields(parts, writes, now);
         parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
         setMaxBytes(maxBytes);
         map.typed().setObserver(this);
-        parts.replication.setBeforeMerge(removedValues::beforeMerge);
+        parts.replication.setBeforeMerge(lateChanges::beforeMerge);
+        parts.replication.writes().setMergedListener(lateChanges::afterMerge);
     }
 
     void setMaxBytes(long maxBytes) {
@@ -38,7 +39,7 @@ final class TypedUpkeep implements CopyObserver {
     @Override
     public void onLive(Entry copy) {
         if (copy.isEmptied()) {
-            endedValues.onTombstone(copy);
+            endedValues.onRemoved(copy);
         } else {
             expiredFields.onLive(copy);
         }
@@ -56,7 +57,7 @@ final class TypedUpkeep implements CopyObserver {
 
     @Override
     public void onEndedBesideOthers(Entry copy) {
-        removedValues.onEndedBesideOthers(copy);
+        lateChanges.onEndedBesideOthers(copy);
     }
 
     @Override
@@ -69,7 +70,7 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     void afterInput(Now now) {
-        removedValues.afterInput(now);
+        lateChanges.afterInput(now);
     }
 
     void onWakeup(Now now) {

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Version;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -82,8 +83,8 @@ public final class ValueNames {
     }
 
     /** The name of what these entries show together. Removed values are no part of it, and pass no TTL on. */
-    ValueId idOf(List<Entry> versions) {
-        List<Entry> current = TypedCopies.current(versions);
+    <V extends Version> ValueId idOf(List<V> versions) {
+        List<V> current = map.values().current(versions);
         return (current.isEmpty() ? versions : current)
                 .stream().map(map.values()::idOf).reduce(ValueId::merge).orElseThrow();
     }

@@ -87,7 +87,19 @@ public abstract class WriteTarget {
      */
     public void onReplaced(Now now, Key key, List<Entry> replaced) {
         if (!replaced.isEmpty()) {
-            whenReleased(now, later -> replaced.forEach(endedValues::addElements));
+            whenReleased(now, later -> replaced.forEach(endedValues::addWrites));
+        }
+    }
+
+    /** A client removes these elements, whether they are there or not. Older writes of them end when they arrive. */
+    public void onElementsRemoved(Now now, Key key, TypedValue.Type type, List<byte[]> elements) {
+        if (!map.isStrong(key)) {
+            long timestamp = map.hlc().tick(now);
+            whenReleased(
+                    now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
+                        endedValues.elements.add(key.hash(), type, elements, timestamp);
+                        replication.writes().shareClock(later);
+                    });
         }
     }
 

@@ -11,7 +11,6 @@ import io.grapevine.store.block.Key;
 import io.grapevine.store.order.KeyScan;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -117,22 +116,17 @@ final class LateWrites {
         return false;
     }
 
-    /** The copies that get the ttl which this node has given their key after the entry was written; none if it keeps its own. */
-    List<Entry> touch(Now now, VersionedEntry arrived) {
+    /** Gives an entry the ttl which this node has given its key after the entry was written. */
+    void applyTouch(Now now, VersionedEntry arrived, OutgoingWrites writes) {
         KeyChange change = keys.isEmpty() || !arrived.kind().isOfClients() ? null : keys.get(map.keyHash(arrived));
         Entry entry = change == null || arrived.timestamp() >= change.touched ? null : map.dots().entry(arrived.dot());
         if (change == null || entry == null || entry.touch() >= change.touched) {
-            return List.of();
+            return;
         }
         // The merge passes a touch on to the versions of its own value, so this is another one. And a touch that has
         // found the key missing does not overrule a renewal.
-        if (change.hadValue ? entry.kind() == EntryKind.TYPED : entry.wasTouched()) {
-            return List.of();
+        if (change.hadValue ? entry.kind() != EntryKind.TYPED : !entry.wasTouched()) {
+            writes.retouch(now, entry, change.touched, change.deadlineNanos);
         }
-        long leftNanos = Math.max(1, VersionedEntry.nanosUntil(change.deadlineNanos, now.nanos()));
-        // With the timestamp of the client's touch, so that it loses to those that other nodes have made since.
-        map.merge(now, entry.version(change.touched, leftNanos), List.of());
-        Entry touched = map.dots().entry(arrived.dot());
-        return touched == null ? List.of() : List.of(touched);
     }
 }

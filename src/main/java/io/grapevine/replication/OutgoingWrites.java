@@ -214,11 +214,21 @@ public final class OutgoingWrites {
                 mergedListener.accept(now, version);
             }
         }
-        List<Entry> touched = late.touch(now, arrived);
-        if (!touched.isEmpty()) {
-            onTouched(now, touched);
-        }
+        late.applyTouch(now, arrived, this);
         return false;
+    }
+
+    /**
+     * Applies a touch to a write of another node that has missed it, and tells the peers. It keeps its timestamp, so
+     * that it loses to the touches that other nodes have made since.
+     */
+    public void retouch(Now now, Entry write, long touch, long deadlineNanos) {
+        long leftNanos = Math.max(1, VersionedEntry.nanosUntil(deadlineNanos, now.nanos()));
+        map.merge(now, write.version(touch, leftNanos), List.of());
+        Entry touched = map.dots().entry(write.dot());
+        if (touched != null) {
+            onTouched(now, List.of(touched));
+        }
     }
 
     // ---- replies that wait for the peers

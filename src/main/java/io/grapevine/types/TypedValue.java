@@ -10,6 +10,7 @@ import java.util.function.IntToLongFunction;
 import java.util.function.LongBinaryOperator;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,8 +236,17 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         return false;
     }
 
-    public final VersionVector vector() {
-        return new VersionVector(fields.writers());
+    /** Whether clients see something of this version in the value that it was merged into. */
+    public final boolean showsIn(TypedValue merged) {
+        if (isEmpty() || merged.isEmpty()) {
+            return false;
+        }
+        // A stream exists also without an entry.
+        int elementCount = type().isCollection() ? fields.size() - hiddenCount() : 0;
+        return elementCount == 0 || IntStream.range(0, elementCount).anyMatch(place -> {
+            Field shown = merged.fields.find(nameAt(place));
+            return shown != null && shown.unseenBy(fields.writers()) != shown;
+        });
     }
 
     /**
@@ -267,7 +277,7 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     }
 
     public final void visitWriters(WriterVisitor visitor) {
-        vector().visit(visitor);
+        ValueMarks.without(fields.writers()).visit(visitor);
     }
 
     /** Returns a new value with the same elements, for another key. Only this write has made it. */

@@ -2,38 +2,50 @@ package io.grapevine.types;
 
 import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
+import io.grapevine.base.VersionContext;
+import org.jspecify.annotations.Nullable;
 
 /** The head of a value: which writes it contains, and which value it is a version of. */
-public final class VersionVector {
+public final class VersionVector implements VersionContext {
 
     private final Writers writers;
+    private final ValueId id;
 
-    VersionVector(Writers writers) {
+    private VersionVector(Writers writers, boolean isTombstone) {
         this.writers = writers;
+        this.id = ValueMarks.read(writers, isTombstone);
     }
 
-    /** Reads only the beginning of an encoded value, which is at this index. */
-    public static VersionVector read(byte[] bytes, int from) throws InvalidValueException {
+    /** Null if nobody has written the value. */
+    public static @Nullable VersionVector of(TypedValue value, boolean isTombstone) {
+        return of(value.fields().writers(), isTombstone);
+    }
+
+    /** As {@link #of(TypedValue, boolean)}. Reads only the beginning of an encoded value, which is at this index. */
+    public static @Nullable VersionVector read(byte[] bytes, int from, boolean isTombstone)
+            throws InvalidValueException {
         ValueReader reader = new ValueReader(bytes, from, bytes.length);
         reader.readType();
-        return new VersionVector(reader.readWriters());
+        return of(reader.readWriters(), isTombstone);
     }
 
-    public boolean isEmpty() {
-        return writers.size() == 0;
+    private static @Nullable VersionVector of(Writers writers, boolean isTombstone) {
+        return writers.size() == 0 ? null : new VersionVector(writers, isTombstone);
     }
 
-    public ValueId id(boolean isTombstone) {
-        return ValueMarks.read(writers, isTombstone);
+    @Override
+    public ValueId id() {
+        return id;
     }
 
-    /** The timestamp of the last write of a run; 0 if there is none. */
+    @Override
     public long lastWrite(Origin run) {
         return writers.lastOf(run);
     }
 
-    public boolean contains(VersionVector other) {
-        Writers theirs = other.writers;
+    @Override
+    public boolean contains(VersionContext other) {
+        Writers theirs = ((VersionVector) other).writers;
         for (int i = 0; i < theirs.size(); i++) {
             if (!ValueMarks.isMark(theirs.run(i)) && !writers.contains(theirs.id(i), theirs.last(i))) {
                 return false;

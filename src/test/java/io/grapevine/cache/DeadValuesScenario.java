@@ -3,7 +3,7 @@ package io.grapevine.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.cache.values.RemovedElements;
+import io.grapevine.node.RemovedElements;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;

@@ -1,32 +1,31 @@
 package io.grapevine.crdt;
 
-import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
+import io.grapevine.base.VersionContext;
 import io.grapevine.store.block.EntryBlock;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** For tests whose copies are arbitrary bytes: all copies of a key are concurrent versions of one value. */
-final class OneValueReader implements CopyReader {
+final class OneValueReader implements CopyReader, VersionContext {
 
     @Override
-    public long lastWrite(EntryBlock copy, Origin run) {
-        return 0;
+    public VersionContext contextOf(EntryBlock copy) {
+        return this;
     }
 
     @Override
-    public @Nullable ValueId idOf(EntryBlock copy) {
+    public ValueId id() {
         return ValueId.ofChange(1, 0, List.of());
     }
 
     @Override
-    public boolean containsWrites(EntryBlock one, EntryBlock other) {
-        return false;
+    public long lastWrite(Origin run) {
+        return 0;
     }
 
     @Override
-    public @Nullable LargeValue largeValue(EntryBlock copy) {
-        return null;
+    public boolean contains(VersionContext other) {
+        return false;
     }
 }

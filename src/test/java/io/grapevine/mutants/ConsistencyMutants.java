@@ -23,7 +23,7 @@ final class ConsistencyMutants {
                         .edit("replication/LateWrites.java", "arrived.timestamp() < change.removed;", "false;"),
                 Mutant.ofTest("answers: what comes late keeps its ttl", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/LateWrites.java",
-                                "map.merge(now, entry.version(change.touched, leftNanos), List.of());", ""),
+                                "writes.retouch(now, entry, change.touched, change.deadlineNanos);", ""),
                 Mutant.ofTest("answers: no clock follows the fastest", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("crdt/HybridClock.java", FASTEST, OWN),
                 Mutant.ofTest("acks: a remove counts where its number was seen", COPIES, "aRemoveIsHeldWhereTheEntryHasEndedNotWhereItsNumberWasSeen")
@@ -54,7 +54,7 @@ final class ConsistencyMutants {
                         .edit(CHECK, "return doubt.count() == 1 && queries.isAnswered(doubt);", "return false;"),
                 Mutant.ofTest("session: what the living hold is forgotten", SESSIONS, "whatAllMembersHoldFallsOutOfTheSession")
                         .edit("replication/MemberQueries.java", "peerTable.size() != memberCount - 1 || ", "")
-                        .edit(CHECK, "replication.expiry().isAnyAbsent() ? 0 : ", ""),
+                        .edit(CHECK, "millis == 0 || isAnyAbsent() ? 0 : ", ""),
                 Mutant.ofTest("session: what all had before a write is what they have now", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
                         .edit("node/MessageRouter.java", "            map.hlc().observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("crdt/HybridClock.java", FASTEST, OWN)

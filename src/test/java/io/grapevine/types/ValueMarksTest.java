@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Origin;
 import io.grapevine.base.ValueId;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ final class ValueMarksTest {
                 .named(id)
                 .encode();
 
-        assertThat(VersionVector.read(encoded, 0).id(true))
+        assertThat(Objects.requireNonNull(VersionVector.read(encoded, 0, true)).id())
                 .usingRecursiveComparison()
                 .ignoringFields("run")
                 .isEqualTo(id);

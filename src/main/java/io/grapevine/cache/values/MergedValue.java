@@ -3,8 +3,8 @@ package io.grapevine.cache.values;
 import com.google.common.hash.Hashing;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.UnreadableValueException;
-import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.ValueOrder;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.TypedCopies;
 import io.grapevine.types.HashValue;
@@ -21,6 +21,7 @@ public final class MergedValue {
     private static final int MAX_LISTED_COPIES = 16;
 
     private final DecodedValues decoded;
+    private final ValueOrder order;
     private final List<Entry> copies;
     private final UnixTime time;
     private final long readNanos;
@@ -30,8 +31,9 @@ public final class MergedValue {
     private @Nullable TypedValue stored;
 
     /** @param copies what different nodes have written at the same time; at least one, all of the same type */
-    public MergedValue(DecodedValues decoded, List<Entry> copies, UnixTime time, long readNanos) {
+    public MergedValue(DecodedValues decoded, ValueOrder order, List<Entry> copies, UnixTime time, long readNanos) {
         this.decoded = decoded;
+        this.order = order;
         this.copies = copies;
         this.time = time;
         this.readNanos = readNanos;
@@ -97,7 +99,7 @@ public final class MergedValue {
         if (copies.size() > 1 && isReadable()) {
             return latestDeadlineNanos(ofEntry);
         }
-        return deadlineNanos(ofEntry, hasDeadlines() && value() instanceof HashValue hash ? hash.keyDeadline() : 0);
+        return deadlineNanos(ofEntry, hasDeadlines() ? keyDeadline(value()) : 0);
     }
 
     /**
@@ -105,30 +107,22 @@ public final class MergedValue {
      * all of them: the longest that no later touch overrides.
      */
     private long latestDeadlineNanos(long ofEntry) {
-        Long latest = null;
-        List<Entry> shown = TypedCopies.current(copies);
-        shown.removeIf(copy -> decoded.valueOf(copy).at(readMillis()).isEmpty());
-        if (hasDeadlines() && hasSeveralValues(shown)) {
-            // The fields of a hash may have partly expired, and partly been removed by another copy.
-            shown.removeIf(copy -> value().join(decoded.valueOf(copy).tombstone()).size() == value().size());
-        }
-        for (Entry copy : shown) {
-            TypedValue own = decoded.valueOf(copy);
-            ValueId id = own.vector().id(false);
-            if (shown.stream().noneMatch(other -> other.overridesTtlOf(copy, id))) {
-                long ofKey = own instanceof HashValue hash ? hash.keyDeadline() : 0;
-                long deadline = deadlineNanos(copy.deadlineNanos(), ofKey);
-                latest = latest == null ? deadline : Deadlines.later(latest, deadline);
-            }
-        }
-        return latest == null ? ofEntry : latest;
+        List<Entry> shown = order.current(copies).stream()
+                .filter(copy -> decoded.valueOf(copy).showsIn(value()))
+                .toList();
+        long lastTouch = shown.stream().filter(Entry::wasTouched).mapToLong(Entry::touch).max().orElse(0);
+        return shown.stream()
+                .filter(copy -> copy.ttlSetAt(order.idOf(copy)) >= lastTouch)
+                .mapToLong(copy -> deadlineNanos(copy.deadlineNanos(), keyDeadline(decoded.valueOf(copy))))
+                .reduce(Deadlines::later)
+                .orElse(ofEntry);
     }
 
     /** As {@link #deadlineNanos}, by one copy only, and in a time that does not depend on the size of the value. */
     public long quickDeadlineNanos(long ofEntry) {
         Entry copy = copies.get(0);
         try {
-            return deadlineNanos(ofEntry, TypedCopies.hasDeadlines(copy) && decoded.valueOf(copy) instanceof HashValue hash ? hash.keyDeadline() : 0);
+            return deadlineNanos(ofEntry, TypedCopies.hasDeadlines(copy) ? keyDeadline(decoded.valueOf(copy)) : 0);
         } catch (UnreadableValueException e) {
             return ofEntry;
         }
@@ -138,13 +132,13 @@ public final class MergedValue {
         return ofKey == 0 ? ofEntry : ofKey == HashValue.NEVER ? VersionedEntry.FOREVER : time.deadlineOf(ofKey);
     }
 
-    private boolean hasSeveralValues(List<Entry> versions) {
-        return versions.stream().map(copy -> decoded.valueOf(copy).vector().id(false).began()).distinct().count() > 1;
+    private static long keyDeadline(TypedValue value) {
+        return value instanceof HashValue hash ? hash.keyDeadline() : 0;
     }
 
     /** Whether one of several copies has a TTL, even if the key shows none. */
     public boolean hasExpiringPart() {
-        return copies.size() > 1 && TypedCopies.current(copies).stream().anyMatch(Entry::expires);
+        return copies.size() > 1 && order.current(copies).stream().anyMatch(Entry::expires);
     }
 
     /** What all copies weigh. */

@@ -79,7 +79,7 @@ final class StagedMerge {
                 || copy.timestamp() <= write.overwritesUntil);
         TypedValue others = TypedCopies.mergeIfReadable(copies);
         TypedValue value = others == null ? own : own.join(others);
-        TypedValue tombstone = value.tombstone((since, run) -> endedValues.removedUntil(staged.keyHash(), since, run));
+        TypedValue tombstone = endedValues.tombstoneFor(staged.keyHash(), value);
         value = tombstone == null ? value : value.join(tombstone);
 
         value = names.continued(Stream.concat(Stream.of(staged), copies.stream()).toList(), value);

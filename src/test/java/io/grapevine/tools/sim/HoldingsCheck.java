@@ -35,7 +35,7 @@ final class HoldingsCheck implements Consumer<Node> {
      */
     private static final Set<String> BYTES = Set.of("TtlCheck.open", "TtlCheck.unasked",
             "RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
-            "RemovedValues.ended", "SparedEntries.published");
+            "LateChanges.uncovered", "RemovedElements.byKey", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
             Map.entry("AbsentReplicas.firstNames", 5),
@@ -47,6 +47,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("DatagramTunnels.opened", 32),
             Map.entry("DeltaQueue.parts", 1_024),
             Map.entry("FetchedEntries.asked", 4_096),
+            Map.entry("EndedValues.touches", 1_024),
             Map.entry("LateWrites.keys", 65_536),
             Map.entry("LateWrites.prefixes", 256),
             Map.entry("PartialEntries.partial", 16_384),

@@ -1,4 +1,4 @@
-package io.grapevine.cache.values;
+package io.grapevine.node;
 
 import io.grapevine.types.HashValue;
 import io.grapevine.types.SetValue;

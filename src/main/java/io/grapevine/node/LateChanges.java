@@ -1,0 +1,199 @@
+package io.grapevine.node;
+
+import com.google.common.base.Suppliers;
+import io.grapevine.base.Now;
+import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Version;
+import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.replication.OutgoingWrites;
+import io.grapevine.store.block.Key;
+import io.grapevine.types.HashValue;
+import io.grapevine.types.StreamValue;
+import io.grapevine.types.TypedValue;
+import io.grapevine.types.Write;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Keeps ended values and removed elements from coming back (docs/CONCEPTS.md, "Concurrent requests").
+ *
+ * <p>A node that has not heard of a removal and changes the value sends a version with all its old content. A tombstone
+ * ends that version, or hides the removed elements of a collection. But it lives for a minute at most, and there is
+ * none after a put or a removal by prefix. So before a node merges a version with content that is among its
+ * {@link EndedValues}, it writes the tombstone again. Reporting the version's dot as dead would not do, because its
+ * writer may have replaced it by then. What no tombstone can hide is {@linkplain #correct corrected} after the merge.
+ * Both are writes of this node, so nodes of every release show the same.
+ */
+final class LateChanges {
+
+    private final OrMap map;
+    private final EndedValues ended;
+    private final TypedWrites writes;
+    private final OutgoingWrites outgoing;
+    /** The keys of versions that have ended in the current input, and may have hidden elements of their siblings. */
+    private final ArrayDeque<Key> uncovered = new ArrayDeque<>();
+
+    LateChanges(OrMap map, EndedValues ended, TypedWrites writes, OutgoingWrites outgoing) {
+        this.map = map;
+        this.ended = ended;
+        this.writes = writes;
+        this.outgoing = outgoing;
+    }
+
+    /** To be called before an entry of another node is merged, or an expired one is renewed. */
+    void beforeMerge(Now now, VersionedEntry arriving) {
+        outgoing.removeExpiredUnderPrefix(now, arriving);
+        if (arriving.isEmptied() || arriving.leftNanos() == 0 || !ended.mayConcern(arriving)) {
+            return;
+        }
+        Key key = map.keyAt(arriving.address());
+        List<Entry> present = map.siblings(key, now.nanos());
+        OrMap.State state = map.dots().state(arriving.dot());
+        if (state == OrMap.State.LIVE
+                || state == OrMap.State.DEAD
+                || map.isStrong(key)
+                || map.values().winnerOver(arriving, present) != null) {
+            return;
+        }
+        ValueId id = map.values().idOf(arriving);
+        if (ended.hasEnded(key.hash(), arriving, present)) {
+            end(now, key, arriving, id);
+            return;
+        }
+        List<Entry> ofValue = present.stream()
+                .filter(entry -> entry.isSameType(arriving)
+                        && id.isSameValue(map.values().idOf(entry)))
+                .toList();
+        if (ended.hasRemovedWrites(key.hash(), arriving, ofValue)) {
+            List<Version> versions = new ArrayList<>(ofValue);
+            versions.add(arriving);
+            hide(
+                    now,
+                    key,
+                    versions,
+                    ofValue.isEmpty() ? arriving.leftNanos() : TypedCopies.leftNanos(ofValue, now.nanos()));
+        }
+    }
+
+    /** A version of a value that merges has arrived from another node, and is live. */
+    void afterMerge(Now now, Entry arrived) {
+        EndedValues.Touch touch = ended.removedTouch(arrived.keyHash());
+        if (touch != null && !arrived.isEmptied()) {
+            ValueId id = map.values().idOf(arrived);
+            if (id.isSameValue(touch.value()) && arrived.ttlSetAt(id) < touch.timestamp()) {
+                outgoing.retouch(now, arrived, touch.timestamp(), touch.deadlineNanos());
+            }
+        }
+        List<Entry> versions = map.copies(arrived, now.nanos());
+        if (ended.elements.hasAny(arrived.keyHash()) || mayUndoRemoval(versions)) {
+            correct(now, map.keyAt(arrived.address()));
+        }
+    }
+
+    /** As {@link io.grapevine.crdt.CopyObserver#onEndedBesideOthers}. */
+    void onEndedBesideOthers(Entry version) {
+        if (!ended.isEmpty() && !map.isStrong(version.head())) {
+            uncovered.add(map.keyAt(version.address()));
+        }
+    }
+
+    /** Removes what the end of versions has uncovered. */
+    void afterInput(Now now) {
+        while (!uncovered.isEmpty()) {
+            Key key = uncovered.remove();
+            List<Entry> present = map.siblings(key, now.nanos());
+            List<Entry> tombstones = present.stream().filter(Entry::isEmptied).toList();
+            if (present.stream().anyMatch(version -> ended.hasRemovedWrites(key.hash(), version, tombstones))) {
+                for (List<Entry> ofValue : writes.names().byValue(present)) {
+                    hide(now, key, ofValue, TypedCopies.leftNanos(ofValue, now.nanos()));
+                }
+                correct(now, key);
+            }
+        }
+    }
+
+    private void end(Now now, Key key, VersionedEntry arriving, ValueId id) {
+        TypedValue value = TypedCopies.mergeIfReadable(List.of(arriving));
+        if (value != null) {
+            TypedValue tombstone = value.tombstone().named(id.ended());
+            writes.repair(now, key, List.of(), tombstone, TypedCopies.EMPTIED_NANOS, false, arriving.timestamp());
+        } else if (arriving.isPlainValue()) {
+            outgoing.cancel(now, arriving);
+        }
+    }
+
+    /**
+     * Writes a tombstone for the removed writes beside the versions of one value. A new version in their place would
+     * escape a shorter TTL that this node has not heard of yet.
+     */
+    private void hide(Now now, Key key, List<? extends Version> ofValue, long leftNanos) {
+        TypedValue value = TypedCopies.mergeIfReadable(ofValue);
+        TypedValue tombstone = value == null ? null : ended.tombstoneFor(key.hash(), value);
+        if (tombstone != null) {
+            TypedValue named = tombstone.named(writes.names().idOf(ofValue));
+            writes.repair(now, key, List.of(), named, leftNanos, false, TypedCopies.latestTimestamp(ofValue));
+        }
+    }
+
+    /** Avoids decoding the versions of one value, unless one of them can have removed a part of a number. */
+    private boolean mayUndoRemoval(List<Entry> versions) {
+        TypedValue.Type type = TypedCopies.typeOf(versions.get(0));
+        return versions.size() > 1
+                && (versions.stream().anyMatch(Entry::isEmptied)
+                        || type.hasNumbers() && type != TypedValue.Type.COUNTER
+                        || versions.stream()
+                                        .map(version ->
+                                                map.values().idOf(version).beginnings())
+                                        .distinct()
+                                        .count()
+                                > 1);
+    }
+
+    /** Corrects each value of a key alone, so that it keeps its own TTL. */
+    private void correct(Now now, Key key) {
+        List<Entry> versions = map.siblings(key, now.nanos());
+        TypedValue whole = map.isStrong(key) ? null : TypedCopies.mergeIfReadable(versions);
+        if (whole == null) {
+            return;
+        }
+        List<Entry> current = map.values().current(versions);
+        for (List<Entry> ofValue : writes.names().byValue(versions)) {
+            TypedValue value = ofValue.size() == versions.size() ? whole : TypedCopies.merge(ofValue);
+            // A correction would keep a value alive that a later version is about to replace.
+            boolean isReplaced = Collections.disjoint(ofValue, current) && !value.isEmpty() && !whole.isEmpty();
+            if (isReplaced || ofValue.stream().allMatch(Entry::isEmptied)) {
+                continue;
+            }
+            Supplier<Write> write = Suppliers.memoize(() -> writes.begin(now, key, ofValue, value));
+            TypedValue rest = withoutRemoved(key, value, versions, whole, write);
+            // The trace of a change, such as the trim of a stream, would keep the key alive or pass its TTL on.
+            boolean isTrimmed = rest instanceof StreamValue stream
+                    && stream.length() == 0
+                    && ofValue.stream().anyMatch(Entry::isEmptied);
+            if (isTrimmed || rest.isEmpty() || !value.showsIn(whole)) {
+                writes.repair(now, key, ofValue, rest.tombstone(), TypedCopies.EMPTIED_NANOS, false, 0);
+            } else if (rest != value) {
+                writes.repair(now, key, ofValue, rest, TypedCopies.leftNanos(ofValue, now.nanos()), true, 0);
+            }
+        }
+    }
+
+    /** A value without the elements, amounts and lifetimes of fields that this node or another version has ended. */
+    private TypedValue withoutRemoved(
+            Key key, TypedValue value, List<Entry> versions, TypedValue whole, Supplier<Write> write) {
+        TypedValue rest =
+                ended.elements.hasAny(key.hash()) ? ended.elements.without(key.hash(), value, write.get()) : value;
+        for (Entry version : versions) {
+            rest = rest.withoutAmountsRemovedBy(TypedCopies.merge(List.of(version)), write);
+        }
+        // A hash that began after all fields had expired has their deadlines, and may end before this one.
+        return value != whole && rest instanceof HashValue hash
+                ? hash.withFieldDeadlinesOf((HashValue) whole, write)
+                : rest;
+    }
+}
