@@ -18,7 +18,7 @@ await call('POST', '/v1/touch/flags/checkout?ttl=1h', [204]);
 await put('sale', 'on');
 await mirrors({ 'flags/checkout': 'new', 'flags/banner': banner, 'flags/sale': 'on' });
 
-await call('DELETE', '/v1/entries/flags/banner', [204]);
-await call('POST', '/v1/touch/flags/sale?ttl=1ms', [204]);
+await call('DELETE', '/v1/entries/flags/banner', [204, 404]);
+await call('POST', '/v1/touch/flags/sale?ttl=1ms', [204, 404], { repeatable: true });
 await mirrors({ 'flags/checkout': 'new' });
 process.exit();

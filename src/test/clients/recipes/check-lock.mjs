@@ -24,4 +24,4 @@ await withStableLeader(name => locks[0].runAlone(name, async (token, signal) => 
   await call('DELETE', `/v1/locks/jobs/${name}?token=${token}`, [204]);
   await until(() => signal.aborted);
   assert.match(signal.reason.message, /^409 /);
-}, 1));
+}, 20));

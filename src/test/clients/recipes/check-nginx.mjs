@@ -32,6 +32,6 @@ assert.deepEqual((await batch.json()).entries.map(entry => entry.status), [201, 
 const feed = await send(`${proxy}/v1/changes?prefix=flags/proxied&list=true`);
 let events = '';
 feed.body.pipeThrough(new TextDecoderStream()).pipeTo(new WritableStream({ write: text => { events += text; } }));
-await nodes[0].call('PUT', '/v1/entries/flags/proxied', [201], { body: 'on' });
+await nodes[0].call('PUT', '/v1/entries/flags/proxied', [201, 204], { body: 'on' });
 await until(() => events.includes('"key":"flags/proxied"'));
 process.exit();

@@ -11,7 +11,7 @@ const ids = [];
 mirrors.forEach(mirror => mirror.followFlags());
 for (const restarting of [0, 1, 2]) {
   const others = [0, 1, 2].filter(node => node !== restarting);
-  await nodes[others[0]].call('PUT', `/v1/entries/session/avoiding-${restarting}`, [201], { body: '' });
+  await nodes[others[0]].call('PUT', `/v1/entries/session/avoiding-${restarting}`, [201, 204], { body: '' });
   // This mirror gets the flag only if it reconnects after the restart.
   await until(async () => {
     const { logIn, resume } = sessions[others[ids.length % 2]];

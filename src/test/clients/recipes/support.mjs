@@ -1,18 +1,19 @@
 // What the checks share. RecipesIT writes the modules of docs/RECIPES.md into one folder for each node.
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
+import { subscribe } from 'node:diagnostics_channel';
 import { setTimeout } from 'node:timers/promises';
 
 const deadline = performance.now() + Number(process.env.PATIENCE_MILLIS);
 
-/** The method, URL and status of each request so far. */
+/** The method, URL and status of each response that the recipes have received so far. */
 export const requests = [];
 
-const realFetch = fetch;
-globalThis.fetch = async (url, options) => {
-  const response = await realFetch(url, options);
-  requests.push({ method: options?.method, url, status: response.status });
-  return response;
-};
+subscribe('http.client.response.finish', ({ request, response }) => {
+  requests.push({ method: request.method, url: request.path, status: response.statusCode });
+});
+
+/** The key under which the recipe keeps a session. */
+export const sessionKey = id => `session/${createHash('sha256').update(id).digest('hex')}`;
 
 /** Imports a module of the page once for each node. */
 export const atEachNode = file => Promise.all([0, 1, 2].map(node => import(`./node-${node}/${file}`)));

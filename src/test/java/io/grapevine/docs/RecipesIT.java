@@ -127,6 +127,11 @@ final class RecipesIT {
     }
 
     @Test
+    void theRecipesHandleLostResponsesTimeoutsAndStaleAnswers() {
+        runProgram("faults.mjs", HTTP_PORTS.stream().map(String::valueOf).toArray(String[]::new));
+    }
+
+    @Test
     void sessionsAndFlagsSurviveARollingRestart() {
         CompletableFuture<Void> shop = CompletableFuture.runAsync(
                 () -> runProgram("restart.mjs"), program -> new Thread(program, "shop").start());

@@ -121,7 +121,11 @@ final class Pod implements AutoCloseable {
 
     /** Sends SIGKILL to the container, as when it runs out of memory. The kubelet restarts it at the same address. */
     void killContainer() {
-        container.signal("KILL");
+        signalContainer("KILL");
+    }
+
+    void signalContainer(String signal) {
+        container.signal(signal);
     }
 
     /** Removes the pod and its address at once, so that it cannot leave the cluster. */

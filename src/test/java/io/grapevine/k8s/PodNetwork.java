@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 
 /** Provides a network for each pod, and a name server in the first slot. */
 final class PodNetwork implements AutoCloseable {
@@ -87,14 +88,16 @@ final class PodNetwork implements AutoCloseable {
         return options;
     }
 
-    /** Cuts all network paths between a pod and others. The name server stays reachable. */
-    void cut(Pod pod, List<Pod> others) {
+    /**
+     * Cuts all network paths between a pod and others. The name server stays reachable.
+     *
+     * @param clients further slots that the pod is cut off from
+     */
+    void cut(Pod pod, List<Pod> others, int... clients) {
         Links links = new Links();
-        for (Pod other : others) {
-            links.add(List.of(
-                    new Links.Fault(pod.slot(), other.slot(), Links.ALL),
-                    new Links.Fault(other.slot(), pod.slot(), Links.ALL)));
-        }
+        IntStream.concat(others.stream().mapToInt(Pod::slot), IntStream.of(clients))
+                .forEach(other -> links.add(List.of(
+                        new Links.Fault(pod.slot(), other, Links.ALL), new Links.Fault(other, pod.slot(), Links.ALL))));
         namespaces.apply(links);
     }
 
