@@ -143,6 +143,12 @@ public final class WriteBatch {
         put.onWritten(this, Objects.requireNonNull(written, "a put has time left"), old == null);
     }
 
+    /** As {@link WriteRouter#tryHere}, for a write to the present key. */
+    public @Nullable WriteResult tryApply(EntryWrite write) {
+        endTogether();
+        return cache.owners().admitsMergedWrite(write.address) ? write.apply(cache, node, now, key()) : null;
+    }
+
     /** @param written by this batch */
     WriteResult result(WriteResult.Status status, Entry written) {
         return new WriteResult(status, cache.entries().readAlone(written, now.nanos()));

@@ -6,7 +6,9 @@ import io.grapevine.cache.ByteKeyCache;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -91,6 +93,66 @@ class WriteBatcherTest {
             assertThat(clients.get(i).status()).isEqualTo(204);
             assertThat(clients.get(i).response()).endsWith("\r\n\r\nsecond" + i);
             assertThat(clients.get(i).status()).isEqualTo(204);
+        }
+    }
+
+    private static String post(String target) {
+        return "POST " + target + " HTTP/1.1\r\nHost: h\r\nContent-Length: 0\r\n\r\n";
+    }
+
+    @Test
+    void eachAdditionRunsOnceAndARefusedOneStopsNoOther() throws IOException {
+        int max = clients.size() / 4;
+        for (int i = 0; i < clients.size(); i++) {
+            clients.get(i).send(i % 2 == 0
+                    ? post("/v1/counters/visits?add=1&max=" + max)
+                    : RawClient.put("text" + i, "a") + post("/v1/counters/text" + i + "?add=1"));
+        }
+        free.countDown();
+        List<String> sums = new ArrayList<>();
+        for (int i = 0; i < clients.size(); i++) {
+            if (i % 2 == 1) {
+                assertThat(clients.get(i).status()).isEqualTo(201);
+                assertThat(clients.get(i).status()).isEqualTo(409);
+                continue;
+            }
+            String response = clients.get(i).response();
+            if (!response.startsWith("HTTP/1.1 409")) {
+                sums.add(response.substring(response.indexOf("\r\n\r\n") + 4));
+            }
+        }
+        assertThat(sums).containsExactlyInAnyOrderElementsOf(
+                IntStream.rangeClosed(1, max).mapToObj(sum -> "{\"sum\":" + sum + ",\"ttl\":null}").toList());
+        assertThat(node.get("/v1/entries/visits").body()).isEqualTo(Integer.toString(max));
+    }
+
+    @Test
+    void aRenewalKeepsItsPlaceAmongTheRequestsOfItsConnection() throws IOException {
+        for (int i = 0; i < clients.size(); i++) {
+            String key = "renewed" + i;
+            clients.get(i).send(post("/v1/touch/" + key + "?ttl=1h") + RawClient.put(key, "first")
+                    + post("/v1/touch/" + key + "?ttl=1h&values=true") + RawClient.put(key, "second"));
+        }
+        free.countDown();
+        for (RawClient client : clients) {
+            assertThat(client.status()).isEqualTo(404);
+            assertThat(client.status()).isEqualTo(201);
+            assertThat(client.response()).startsWith("HTTP/1.1 200").endsWith("\r\n\r\nfirst");
+            assertThat(client.status()).isEqualTo(204);
+        }
+    }
+
+    /** The decoder cuts such a body into parts. Reads grow with the requests, until one has a whole request. */
+    @Test
+    void aValueOfSomeKilobytesIsStoredByteForByte() throws IOException {
+        free.countDown();
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 40; i++) {
+            String value = random.ints(8_000 + random.nextInt(30_000), 'a', 'z' + 1)
+                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                    .toString();
+            assertThat(clients.get(0).send(RawClient.put("page", value)).status()).isBetween(201, 204);
+            assertThat(node.get("/v1/entries/page").body()).isEqualTo(value);
         }
     }
 

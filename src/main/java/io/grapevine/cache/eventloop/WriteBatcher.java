@@ -19,6 +19,9 @@ import java.util.function.Consumer;
  */
 public final class WriteBatcher<W extends BatchedWrite> {
 
+    /** Values that wait here are in no memory budget, so a batch is also full with this many bytes. */
+    private static final int MAX_QUEUED_BYTES = 512 << 10;
+
     private final ByteKeyCache cache;
     private final ReplyGate.Loop gate;
     private final Consumer<Throwable> onFailure;
@@ -27,6 +30,7 @@ public final class WriteBatcher<W extends BatchedWrite> {
     private final List<W> together = new ArrayList<>(2 * ByteKeyCache.BATCH_SIZE);
     private long[] hashes = {};
     private int writeCount;
+    private int queuedBytes;
     private boolean endIsDue;
     private boolean timesNextBatch;
     private long nanosPerWrite;
@@ -35,7 +39,7 @@ public final class WriteBatcher<W extends BatchedWrite> {
      * @param writes the writes of the connection that are not executed yet
      * @param answer sends the responses
      */
-    private record Connection<W>(Collection<W> writes, Runnable answer) {}
+    private record Connection<W>(Collection<? extends W> writes, Runnable answer) {}
 
     /**
      * @param gate that of the same event loop
@@ -53,12 +57,32 @@ public final class WriteBatcher<W extends BatchedWrite> {
      * @param loop the event loop
      * @param writes the live queue of the connection, which may execute some of them earlier and add others
      */
-    public void add(Executor loop, Collection<W> writes, Runnable answer) {
+    public void add(Executor loop, Collection<? extends W> writes, Runnable answer) {
         connections.add(new Connection<>(writes, answer));
         writeCount += writes.size();
-        if (writeCount >= ByteKeyCache.BATCH_SIZE) {
+        for (W write : writes) {
+            byte[] packed = write.packed();
+            queuedBytes += packed == null ? 0 : packed.length;
+        }
+        if (writeCount >= ByteKeyCache.BATCH_SIZE || queuedBytes >= MAX_QUEUED_BYTES) {
             execute();
-        } else if (!endIsDue) {
+        } else {
+            executeAtEnd(loop);
+        }
+    }
+
+    /** As {@link #add}, for a request handler, inside of which no other request may be answered. */
+    public void addLater(Executor loop, W write, Runnable answer) {
+        connections.add(new Connection<>(List.of(write), answer));
+        if (++writeCount == ByteKeyCache.BATCH_SIZE) {
+            loop.execute(this::executeIfAny);
+        } else {
+            executeAtEnd(loop);
+        }
+    }
+
+    private void executeAtEnd(Executor loop) {
+        if (!endIsDue) {
             endIsDue = true;
             loop.execute(() -> {
                 if (!gate.join(this::executeDue)) {
@@ -70,13 +94,17 @@ public final class WriteBatcher<W extends BatchedWrite> {
 
     private void executeDue() {
         endIsDue = false;
+        executeIfAny();
+    }
+
+    private void executeIfAny() {
         if (!connections.isEmpty()) {
             execute();
         }
     }
 
     /** Executes writes together, in their order. If one fails, it and those after it have no result. */
-    public void execute(Collection<W> writes) {
+    public void execute(Collection<? extends W> writes) {
         if (hashes.length != writes.size()) {
             hashes = new long[writes.size()];
         }
@@ -108,12 +136,18 @@ public final class WriteBatcher<W extends BatchedWrite> {
         List<Connection<W>> ready = connections;
         connections = new ArrayList<>();
         writeCount = 0;
-        for (Connection<W> connection : ready) {
-            for (W write : connection.writes()) {
-                together.add(write);
-            }
-        }
+        queuedBytes = 0;
         try {
+            for (Connection<W> connection : ready) {
+                if (together.size() >= ByteKeyCache.BATCH_SIZE) {
+                    // Other threads get the lock in between.
+                    execute(together);
+                    together.clear();
+                }
+                for (W write : connection.writes()) {
+                    together.add(write);
+                }
+            }
             execute(together);
         } finally {
             // Also if not even the failure could be reported: the next batch must not execute them again.

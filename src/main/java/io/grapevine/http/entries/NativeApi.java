@@ -208,7 +208,7 @@ public final class NativeApi {
             return;
         }
         if (asked == null) {
-            exchange.write(owner, write, answer);
+            exchange.writeInBatch(owner, write, answer);
         } else {
             consistent.write(exchange, asked, owner, write, answer);
         }

@@ -432,6 +432,18 @@ public final class HttpExchange {
         });
     }
 
+    /** As {@link #write}. A small write to a merged key runs a moment later, with the others of its event loop. */
+    public void writeInBatch(KeyOwner owner, EntryWrite write, Consumer<WriteResult> then) {
+        if (owner != KeyOwner.MERGED || write.payloadBytes() > BufferBudget.FREE_BYTES
+                || !loop.cache().owners().areKnown()) {
+            write(owner, write, then);
+            return;
+        }
+        QueuedWrite queued = new QueuedWrite(this, write.as(attempt()), then);
+        memory.pin();
+        loop.writes().addLater(channel().eventLoop(), queued, queued::answer);
+    }
+
     /** Runs a write as soon as the node can tell merged keys from strong ones, which takes a moment after its start. */
     public void whenPrefixesKnown(Step write) {
         KeyOwners owners = loop.cache().owners();

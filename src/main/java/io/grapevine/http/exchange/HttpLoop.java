@@ -2,7 +2,9 @@ package io.grapevine.http.exchange;
 
 import com.google.common.base.Throwables;
 import io.grapevine.base.LogThrottle;
+import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.cache.threads.ReplyGate;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.driver.HangUp;
@@ -40,6 +42,7 @@ public final class HttpLoop {
     private final HttpService service;
     private final HttpSettings settings;
     private final ReplyGate.Loop replyGate;
+    private final WriteBatcher<BatchedWrite> writes;
     private final Etags etags = new Etags();
     private final Freshness freshness;
     private final MediaTypes mediaTypes = new MediaTypes();
@@ -57,6 +60,8 @@ public final class HttpLoop {
         this.service = service;
         ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
         this.replyGate = service.cache().router().gate().on(context.nettyEventLoop());
+        // A write without a result runs again on its own, and its failure is reported then.
+        this.writes = new WriteBatcher<>(service.cache(), replyGate, failure -> {});
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings.bodyTimeoutMillis());
@@ -96,6 +101,11 @@ public final class HttpLoop {
 
     public ReplyGate.Loop replyGate() {
         return replyGate;
+    }
+
+    /** Executes the small writes of all routes together. */
+    public WriteBatcher<BatchedWrite> writes() {
+        return writes;
     }
 
     public BodyReader bodies() {

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -16,6 +17,8 @@ import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.http1.Http1ServerConnection;
 import io.vertx.core.http.impl.http1.VertxHttpObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +44,8 @@ import org.jspecify.annotations.Nullable;
  *     key is read. The length of the body and the values of headers that nobody reads, such as a trace context, may
  *     differ. A pipelined {@code GET} takes 0.6 times as long, and a {@code PUT} 0.7 times. Single ones take 0.85 and
  *     0.8 times as long with values of 100 bytes, 0.9 times with 1 KiB, and as long from 16 KiB on.
- * <li><b>Puts share the node's lock.</b> {@code WriteBatcher} runs all that an event loop has read from its connections together. Nobody waits for
- *     requests that have not arrived.
+ * <li><b>Puts share the node's lock.</b> {@code WriteBatcher} runs all that an event loop has read from its connections together, also the
+ *     small writes that Vert.x has handled. Nobody waits for requests that have not arrived.
  * <li><b>A write makes few objects.</b> Of 270 bytes for a {@code SET} of 100, the entry keeps 208.
  * </ul>
  *
@@ -65,6 +68,8 @@ public final class FastPath extends ChannelDuplexHandler {
 
     /** The head of a plain request whose body has not arrived yet. */
     private @Nullable HttpRequest head;
+    /** The parts of its body so far. They have all come with the present read, and are passed on when that ends. */
+    private final List<HttpContent> bodyParts = new ArrayList<>(0);
     /** A close that waits for the responses that are held back. */
     private @Nullable ChannelPromise closing;
     /** Whether the client has closed its sending side. It may still wait for responses. */
@@ -119,9 +124,14 @@ public final class FastPath extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (head != null && message instanceof LastHttpContent body && plain.tryAnswer(head, body)) {
-            head = null;
-            body.release();
+        if (head != null && message instanceof HttpContent part && part.decoderResult().isSuccess()) {
+            bodyParts.add(part);
+            if (part instanceof LastHttpContent && plain.tryAnswer(head, bodyParts)) {
+                head = null;
+                releaseBodyParts();
+            } else if (part instanceof LastHttpContent) {
+                forwardHead();
+            }
             return;
         }
         forwardHead();
@@ -148,9 +158,19 @@ public final class FastPath extends ChannelDuplexHandler {
     private void forwardHead() {
         HttpRequest request = head;
         if (request != null) {
+            List<HttpContent> parts = List.copyOf(bodyParts);
             head = null;
+            bodyParts.clear();
             forward(request);
+            parts.forEach(vertx::forward);
         }
+    }
+
+    private void releaseBodyParts() {
+        for (int i = 0; i < bodyParts.size(); i++) {
+            bodyParts.get(i).release();
+        }
+        bodyParts.clear();
     }
 
     private void forward(HttpRequest request) {
@@ -239,6 +259,7 @@ public final class FastPath extends ChannelDuplexHandler {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
+        releaseBodyParts();
         responses.drop();
         vertx.drop();
         if (closing != null) {

@@ -16,10 +16,12 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.node.Staleness;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -154,22 +156,26 @@ public final class FastPathEntries {
      *
      * @return null where {@link #get} returns null
      */
-    @Nullable FastPathPut put(HttpRequest request, byte[] key, ByteBuf body) {
-        int length = body.readableBytes();
+    @Nullable FastPathPut put(HttpRequest request, byte[] key, List<HttpContent> body, int length) {
         try {
             WriteOptions options = parser.parse(request.uri(), (MultiMap) request.headers(), Precondition.NONE);
             byte[] packed = pack(key, options, length);
             if (packed == null) {
                 return null;
             }
-            body.getBytes(body.readerIndex(), packed, packed.length - length, length);
+            int at = packed.length - length;
+            for (int i = 0; i < body.size(); i++) {
+                ByteBuf part = body.get(i).content();
+                part.getBytes(part.readerIndex(), packed, at, part.readableBytes());
+                at += part.readableBytes();
+            }
             return new FastPathPut(unused -> request, packed, options, nanos());
         } catch (BadRequestException | RuntimeException | Error e) {
             return null;
         }
     }
 
-    /** As {@link #put(HttpRequest, byte[], ByteBuf)}, for a request that was not decoded. Its body begins at {@code from}. */
+    /** As {@link #put(HttpRequest, byte[], List, int)}, for a request that was not decoded. Its body begins at {@code from}. */
     @Nullable FastPathPut put(PutTemplate template, byte[] key, byte[] bytes, int from, int length) {
         byte[] packed = pack(key, template.options(), length);
         if (packed == null) {

@@ -2,6 +2,7 @@ package io.grapevine.http.fast;
 
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.CurrentAccess;
+import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.http.exchange.HttpLoop;
 import org.jspecify.annotations.Nullable;
@@ -12,15 +13,12 @@ public final class FastPathLoop {
     private final HttpLoop loop;
     private final CurrentAccess access;
     private final FastPathEntries entries;
-    private final WriteBatcher<FastPathPut> writes;
     private final RepeatedRequests repeated = new RepeatedRequests();
 
     public FastPathLoop(HttpLoop loop) {
         this.loop = loop;
         this.access = loop.service().currentAccess();
         this.entries = new FastPathEntries(loop);
-        // Vert.x handles failed writes again, and reports the failure.
-        this.writes = new WriteBatcher<>(loop.cache(), loop.replyGate(), failure -> {});
     }
 
     HttpLoop loop() {
@@ -36,8 +34,8 @@ public final class FastPathLoop {
         return entries;
     }
 
-    WriteBatcher<FastPathPut> writes() {
-        return writes;
+    WriteBatcher<BatchedWrite> writes() {
+        return loop.writes();
     }
 
     /** For use until the next connection is read. */

@@ -9,10 +9,11 @@ import io.grapevine.http.syntax.KeyPath;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.LastHttpContent;
 import io.vertx.core.http.HttpMethod;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -69,22 +70,26 @@ final class PlainRequests {
         return path != null;
     }
 
-    boolean tryAnswer(HttpRequest head, LastHttpContent body) {
+    boolean tryAnswer(HttpRequest head, List<HttpContent> body) {
         FastPathLoop loop = shared.get();
         byte[] key = KeyPath.decodePlain(Objects.requireNonNull(path), Route.ENTRY.keyFrom());
-        if (loop == null || key == null || body.decoderResult().isFailure()) {
+        if (loop == null || key == null) {
             return false;
         }
         CharSequence authorization = filter.authorization();
-        int length = body.content().readableBytes();
+        int length = 0;
+        for (int i = 0; i < body.size(); i++) {
+            length += body.get(i).content().readableBytes();
+        }
         boolean isGet = FastPathEntries.isGet(head);
-        FastPathPut put = isGet ? null : loop.entries().put(head, key, body.content());
+        FastPathPut put = isGet ? null : loop.entries().put(head, key, body, length);
         if (put != null) {
             put.takeRetryHeaders(filter);
         }
         boolean isAnswered =
                 isGet ? length == 0 && tryGet(loop, key, authorization) : tryPut(loop, key, authorization, put);
-        if (isAnswered && decoder != null) {
+        // A body in several parts is too long for a repeated request.
+        if (isAnswered && decoder != null && body.size() == 1) {
             decoder.remember(head, length, authorization, put == null ? null : put.options());
         }
         return isAnswered;

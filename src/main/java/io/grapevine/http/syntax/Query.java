@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +17,15 @@ public final class Query {
 
     private static final int MAX_LIMIT = 1_000;
     private static final int DEFAULT_LIMIT = 100;
+    private static final Pattern WHOLE_NUMBER = Pattern.compile("-?[0-9]+");
 
     private final String raw;
+    private final boolean hasEscapes;
 
     /** @param raw as {@link RequestTarget#query} returns it */
     public Query(@Nullable String raw) {
         this.raw = raw == null ? "" : raw;
+        this.hasEscapes = this.raw.indexOf('%') >= 0 || this.raw.indexOf('+') >= 0;
     }
 
     /**
@@ -85,7 +89,7 @@ public final class Query {
             return null;
         }
         try {
-            if (text.matches("-?[0-9]+")) {
+            if (WHOLE_NUMBER.matcher(text).matches()) {
                 return Long.valueOf(text);
             }
         } catch (NumberFormatException e) {
@@ -183,12 +187,18 @@ public final class Query {
             }
             int equals = raw.indexOf('=', from);
             int nameTo = equals < 0 || equals > to ? to : equals;
-            if (Arrays.equals(decode(name, raw.substring(from, nameTo)), name.getBytes(StandardCharsets.UTF_8))) {
+            if (isName(name, from, nameTo)) {
                 found.add(decode(name, raw.substring(Math.min(nameTo + 1, to), to)));
             }
             from = to + 1;
         }
         return found;
+    }
+
+    private boolean isName(String name, int from, int to) throws BadRequestException {
+        return hasEscapes
+                ? Arrays.equals(decode(name, raw.substring(from, to)), name.getBytes(StandardCharsets.UTF_8))
+                : to - from == name.length() && raw.startsWith(name, from);
     }
 
     private static byte[] decode(String name, String text) throws BadRequestException {

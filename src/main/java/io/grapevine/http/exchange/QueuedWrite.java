@@ -1,0 +1,78 @@
+package io.grapevine.http.exchange;
+
+import io.grapevine.cache.BatchedWrite;
+import io.grapevine.cache.EntryWrite;
+import io.grapevine.cache.WriteBatch;
+import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.threads.CallerName;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small write of an {@link HttpExchange} that waits in the {@link WriteBatcher}. It shares the node's lock, the
+ * datagrams and their acknowledgements with the other writes of its event loop. Used only on that event loop.
+ */
+final class QueuedWrite implements BatchedWrite {
+
+    private final HttpExchange exchange;
+    private final EntryWrite write;
+    private final Consumer<WriteResult> then;
+    private final Executor executor;
+    private final @Nullable String caller = CallerName.get();
+
+    private @Nullable WriteResult result;
+    private @Nullable Throwable failure;
+
+    QueuedWrite(HttpExchange exchange, EntryWrite write, Consumer<WriteResult> then) {
+        this.exchange = exchange;
+        this.write = write;
+        this.then = then;
+        this.executor = exchange.executor();
+    }
+
+    @Override
+    public byte[] key() {
+        return write.address;
+    }
+
+    @Override
+    public @Nullable String caller() {
+        return caller;
+    }
+
+    /** Keeps a failure to itself: it may have changed something, so it must not run again. */
+    @Override
+    public void execute(WriteBatch batch) {
+        try {
+            result = batch.tryApply(write);
+        } catch (RuntimeException | Error e) {
+            failure = e;
+        }
+    }
+
+    /** Continues the exchange after the batch. */
+    void answer() {
+        WriteResult done = result;
+        Throwable failed = failure;
+        if (done == null && failed == null) {
+            // An earlier write has ended the batch, or the key has become strong. The other responses of the batch go
+            // first, because they wait for the peers together.
+            executor.execute(() -> {
+                exchange.runGuarded(() -> exchange.write(write, then));
+                exchange.memory().unpin();
+            });
+            return;
+        }
+        exchange.onWritten();
+        exchange.runGuarded(() -> {
+            if (failed != null) {
+                exchange.fail(failed);
+            } else if (done != null) {
+                then.accept(done);
+            }
+        });
+        exchange.memory().unpin();
+    }
+}
