@@ -78,7 +78,8 @@ public final class PartSettings {
 
     static SnapshotSettings snapshots(NodeConfig config, DiskConfig disk) {
         return new SnapshotSettings(
-                Path.of(disk.directory()), config.name(), config.cluster(), disk.interval().toMillis(), disk.sync().equals(DiskConfig.SYNC_EVERY_SECOND));
+                Path.of(disk.directory()), config.name(), config.cluster(), disk.interval().toMillis(), disk.sync().equals(DiskConfig.SYNC_EVERY_SECOND),
+                disk.followsSize());
     }
 
     static HttpSettings http(HttpConfig config) {

@@ -305,7 +305,7 @@ public final class ConfigReader {
         String directory = section.textOrNullIfWritten("directory", DiskConfig::isPath, DiskConfig.DIRECTORY_ALLOWED);
         Duration interval = section.duration("interval", "30s", DiskConfig.INTERVAL);
         String sync = section.text("sync", DiskConfig.SYNC_ALWAYS, DiskConfig::isSync, DiskConfig.SYNC_ALLOWED);
-        return directory == null ? null : new DiskConfig(directory, interval, sync);
+        return directory == null ? null : new DiskConfig(directory, interval, sync, !section.isSet("interval"));
     }
 
     /** Null if no directory is given, or if it was refused. */

@@ -9,10 +9,12 @@ import java.time.Duration;
  *
  * @param directory the directory for the files, created if it is missing. A relative path begins where the process was started.
  *     Several nodes may use the same directory. No default.
- * @param interval the time from the end of one snapshot to the beginning of the next. 100 ms to 1 day. Default 30 s.
+ * @param interval the time from the end of one snapshot to the beginning of the next. 100 ms to 1 day.
  * @param sync when the log of strong keys is synced: {@link #SYNC_ALWAYS} (the default) or {@link #SYNC_EVERY_SECOND}
+ * @param followsSize whether {@code interval} is only the upper limit, and small snapshots are written more often. That
+ *     is the default, with a limit of 30 s, unless the config sets an interval
  */
-public record DiskConfig(String directory, Duration interval, String sync) {
+public record DiskConfig(String directory, Duration interval, String sync, boolean followsSize) {
 
     /** A write to a strong key is answered when a majority of the voters has synced it. */
     public static final String SYNC_ALWAYS = "always";
@@ -28,6 +30,11 @@ public record DiskConfig(String directory, Duration interval, String sync) {
         checkText("disk.directory", directory, DiskConfig::isPath, DIRECTORY_ALLOWED);
         INTERVAL.check("disk.interval", interval);
         checkText("disk.sync", sync, DiskConfig::isSync, SYNC_ALLOWED);
+    }
+
+    /** Creates a config with a fixed interval. */
+    public DiskConfig(String directory, Duration interval, String sync) {
+        this(directory, interval, sync, false);
     }
 
     public DiskConfig(String directory, Duration interval) {

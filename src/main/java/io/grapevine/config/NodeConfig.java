@@ -143,7 +143,8 @@ public record NodeConfig(
     public NodeConfig forTest(Path directory) {
         return new NodeConfig(
                 name, "test-" + UUID.randomUUID(), http.forTest(), redis.forTest(), gossip.forTest(), cache,
-                disk == null ? null : new DiskConfig(directory.resolve("disk").toString(), disk.interval(), disk.sync()),
+                disk == null ? null : new DiskConfig(directory.resolve("disk").toString(), disk.interval(), disk.sync(),
+                        disk.followsSize()),
                 blobs == null ? null : new BlobsConfig(directory.resolve("blobs").toString(), blobs.maxBytes(), blobs.evictionPolicy(), blobs.allowance()),
                 atomic.upgradeVoters().isEmpty() ? atomic : new AtomicConfig(List.of(name)),
                 log == null ? null : new LogConfig(directory.resolve("log").toString(), log.keep(), log.onFull()),

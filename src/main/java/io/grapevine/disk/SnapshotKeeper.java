@@ -100,6 +100,14 @@ final class SnapshotKeeper {
         }
     }
 
+    /** How long to wait before the next snapshot. A disk that has failed gets the longest interval. For any thread. */
+    long pauseMillis() {
+        if (failing) {
+            return settings.intervalMillis();
+        }
+        return settings.pauseMillis(counters.written() > 0 ? counters.bytes() : driver.map().counts().liveBytes());
+    }
+
     /** Frees what the snapshots take of the room that the log needs. */
     void giveWay(BooleanSupplier givenUp) {
         if (isInTheWay(measureRoom())) {

@@ -10,5 +10,24 @@ import java.nio.file.Path;
  * @param cluster the cluster whose files are read
  * @param intervalMillis the time from the end of one snapshot to the start of the next
  * @param isLogRelaxed whether the log of strong keys is synced only once a second
+ * @param followsSize whether {@code intervalMillis} is only the upper limit
  */
-public record SnapshotSettings(Path directory, String name, String cluster, long intervalMillis, boolean isLogRelaxed) {}
+public record SnapshotSettings(
+        Path directory, String name, String cluster, long intervalMillis, boolean isLogRelaxed, boolean followsSize) {
+
+    private static final long MIN_INTERVAL_MILLIS = 1_000;
+    /** Frequent snapshots write about 1 MB a second. */
+    private static final long BYTES_PER_MILLI = 1_000;
+
+    /** Settings with a fixed interval. */
+    public SnapshotSettings(Path directory, String name, String cluster, long intervalMillis, boolean isLogRelaxed) {
+        this(directory, name, cluster, intervalMillis, isLogRelaxed, false);
+    }
+
+    /** How long to wait after a snapshot of this size. */
+    long pauseMillis(long snapshotBytes) {
+        return followsSize
+                ? Math.min(intervalMillis, Math.max(MIN_INTERVAL_MILLIS, snapshotBytes / BYTES_PER_MILLI))
+                : intervalMillis;
+    }
+}

@@ -17,6 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,12 +154,12 @@ public final class Snapshots {
 
     /** Starts to write a snapshot every interval, if something has changed. */
     public void begin() {
-        repeat(settings.intervalMillis(), () -> keeper.write(step(() -> ending)));
-        repeat(GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
+        repeat(keeper::pauseMillis, () -> keeper.write(step(() -> ending)));
+        repeat(() -> GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
     }
 
-    private void repeat(long pauseMillis, Runnable task) {
-        vertx.timer(pauseMillis, TimeUnit.MILLISECONDS)
+    private void repeat(LongSupplier pauseMillis, Runnable task) {
+        vertx.timer(pauseMillis.getAsLong(), TimeUnit.MILLISECONDS)
                 .compose(timer -> ending ? Future.succeededFuture() : write(task))
                 .onComplete(done -> {
                     if (!ending) {

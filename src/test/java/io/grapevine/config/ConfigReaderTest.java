@@ -126,7 +126,7 @@ final class ConfigReaderTest {
         assertThat(read("{'name':'a','disk':{'directory':null,'interval':'5s'}}").disk()).isNull();
         assertThat(read("{'name':'a','disk':{'directory':'${DIR:-}'}}").disk()).isNull();
         assertThat(read("{'name':'a','disk':{'directory':'${DIR:-}'}}", Map.of("DIR", "/data")).disk())
-                .isEqualTo(new DiskConfig("/data", Duration.ofSeconds(30)));
+                .isEqualTo(new DiskConfig("/data", Duration.ofSeconds(30), DiskConfig.SYNC_ALWAYS, true));
         assertThat(read("{'name':'a','disk':{'directory':'kept','interval':60}}").disk())
                 .isEqualTo(new DiskConfig("kept", Duration.ofMinutes(1)));
     }
