@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * Guarantee 1: a node that runs and can be reached answers each call without an error, even if it cannot reach any other
- * node.
+ * node. Only while it loads after its start may it refuse a call whose answer would rest on a missing key.
  */
 final class AnswersFromMemory implements Guarantee {
 
@@ -32,9 +32,18 @@ final class AnswersFromMemory implements Guarantee {
             }
             long tookNanos = to - from - evidence.standstills().overlapNanos(from, to);
             verdict.judge(
-                    ANSWERS.contains(call.status()) && tookNanos <= BOUND_NANOS,
+                    (ANSWERS.contains(call.status()) || isRefusedWhileLoading(call, evidence)) && tookNanos <= BOUND_NANOS,
                     () -> "answered late or not at all by a node that runs: " + call);
         }
         return verdict;
+    }
+
+    /** A process has loaded at the latest when a checkpoint has seen it ready. A plain put needs no loaded key. */
+    private static boolean isRefusedWhileLoading(Call call, Evidence evidence) {
+        return call.status() == 503
+                && !(call.isPut() && call.ifMatch().isEmpty())
+                && evidence.history().checkpoints().stream()
+                        .noneMatch(checkpoint -> checkpoint.equalNanos() <= call.fromNanos()
+                                && Evidence.survivors(checkpoint).contains(call.run()));
     }
 }

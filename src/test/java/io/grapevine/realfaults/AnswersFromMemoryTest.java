@@ -16,6 +16,13 @@ final class AnswersFromMemoryTest {
     }
 
     @Test
+    void acceptsARefusalOnlyBeforeTheProcessWasSeenReady() {
+        Told told = new Told().readRefused(10, 0, "k").equal(2_000, Told.holds(0));
+        assertThat(judge(told).violationCount()).isZero();
+        assertThat(judge(told.readRefused(3_000, 0, "k")).violationCount()).isEqualTo(1);
+    }
+
+    @Test
     void rejectsALateAnswer() {
         assertThat(judge(new Told().readTaking(20_001, 10, 0, "k")).violationCount()).isEqualTo(1);
         assertThat(judge(new Told().readTaking(19_999, 10, 0, "k")).violationCount()).isZero();

@@ -56,6 +56,10 @@ final class Told {
         return call(Call.Op.GET, run, key, "", 0, "", at, 404, "");
     }
 
+    Told readRefused(long at, int run, String key) {
+        return call(Call.Op.GET, run, key, "", 0, "", at, 503, "");
+    }
+
     Told readUnanswered(long at, int run, String key) {
         return call(Call.Op.GET, run, key, "", 0, "", at, 0, "");
     }

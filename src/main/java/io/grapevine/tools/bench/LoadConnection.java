@@ -196,6 +196,12 @@ final class LoadConnection {
         NetSocket on = socket;
         try {
             reader.read(bytes.getBytes());
+            if (on != null && reader.hasEnded() && unanswered.isEmpty()) {
+                // A stale or draining node lets its clients go. No request has failed.
+                socket = null;
+                on.close();
+                reconnect();
+            }
         } catch (NotHttpException e) {
             if (on != null) {
                 onLost(on, "no HTTP: " + e.getMessage());

@@ -35,6 +35,7 @@ final class ResponseReader {
     private int status;
     private boolean hasRetryAfter;
     private boolean chunked;
+    private boolean closes;
     private long length;
     private long left;
     private long bytes;
@@ -49,6 +50,11 @@ final class ResponseReader {
         while (at < came.length) {
             at = part == Part.BODY || part == Part.CHUNK ? skip(came, at) : readLine(came, at);
         }
+    }
+
+    /** Whether the last answer of the connection has been read (RFC 9112 §9.6). */
+    boolean hasEnded() {
+        return closes && part == Part.STATUS;
     }
 
     private int skip(byte[] came, int at) throws NotHttpException {
@@ -125,6 +131,7 @@ final class ResponseReader {
             case "content-length" -> length = number(value, 10, MAX_DIGITS);
             case "transfer-encoding" -> chunked = value.toLowerCase(Locale.ROOT).endsWith("chunked");
             case "retry-after" -> hasRetryAfter = true;
+            case "connection" -> closes = value.equalsIgnoreCase("close");
             default -> {}
         }
     }

@@ -98,7 +98,7 @@ final class Client implements Runnable {
             began = System.nanoTime();
             waiting = new PendingCommand(connection, commands.get(0), pipeline.node(), began);
             connection.send(commands, ending);
-            for (; done < wanted; done++) {
+            for (; done < wanted && !connection.hasEnded(); done++) {
                 Command command = commands.get(done);
                 // From the last answer on: each command of a pipeline may have to wait for something.
                 waiting = new PendingCommand(connection, command, pipeline.node(), System.nanoTime());
@@ -110,7 +110,7 @@ final class Client implements Runnable {
                 }
                 onAnswer(pipeline, command, began, reply);
             }
-            isGood = done == commands.size() && ending.stays();
+            isGood = done == commands.size() && ending.stays() && !connection.hasEnded();
         } catch (MalformedAnswerException e) {
             judges.ownAnswers().onMalformed(commands.get(done), pipeline.node(), context.name(), e);
         } catch (IOException e) {

@@ -15,6 +15,11 @@ interface Connection extends AutoCloseable {
     /** Whether something has come that nobody has asked for. */
     boolean hasMore() throws IOException;
 
+    /** Whether the last answer said that the node closes the connection, and runs no later command. */
+    default boolean hasEnded() {
+        return false;
+    }
+
     /** Ends it as the last {@link Ending} says. */
     void hangUp(Ending ending);
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** HTTP/1.1. Plain keys have their own calls, and so do writes to the strong keys that all clients share. All other commands go to {@code /v1/redis}. */
 final class HttpProtocol implements Protocol {
@@ -17,10 +18,11 @@ final class HttpProtocol implements Protocol {
     private static final int MAX_BYTES = 64 << 20;
 
     /** The answer to a request. Its {@code etag} is empty if it has none. */
-    record Answer(int status, String body, String etag) {}
+    record Answer(int status, String body, String etag, boolean isStale, boolean isLast) {}
 
     private final String head;
     private final String plain;
+    private @Nullable Answer latest;
 
     /**
      * @param token empty for none
@@ -104,6 +106,7 @@ final class HttpProtocol implements Protocol {
     @Override
     public Reply read(Command command, InputStream from) throws IOException {
         Answer answer = read(from);
+        latest = answer;
         int status = answer.status();
         if (status == 503 || status == 504) {
             return Reply.error(status + " " + answer.body());
@@ -117,6 +120,16 @@ final class HttpProtocol implements Protocol {
                     List.of(Reply.number(status), Reply.text(answer.body()), Reply.text(answer.etag())));
             default -> result(answer);
         };
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return latest != null && latest.isLast();
+    }
+
+    @Override
+    public boolean wasStale() {
+        return latest != null && latest.isStale();
     }
 
     private static Reply refusal(Answer answer) {
@@ -140,6 +153,8 @@ final class HttpProtocol implements Protocol {
         int length = 0;
         boolean isChunked = false;
         String etag = "";
+        boolean isStale = false;
+        boolean isLast = false;
         for (String line = Lines.read(from, MAX_LINE); !line.isEmpty(); line = Lines.read(from, MAX_LINE)) {
             String lower = line.toLowerCase(Locale.ROOT);
             if (lower.startsWith("content-length:")) {
@@ -149,9 +164,11 @@ final class HttpProtocol implements Protocol {
             } else if (lower.startsWith("etag:")) {
                 etag = line.substring(5).strip();
             }
+            isStale |= lower.equals("grapevine-stale: true");
+            isLast |= lower.equals("connection: close");
         }
         if (status == 204 || status == 304) {
-            return new Answer(status, "", etag);
+            return new Answer(status, "", etag, isStale, isLast);
         }
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         if (isChunked) {
@@ -161,7 +178,7 @@ final class HttpProtocol implements Protocol {
         } else {
             body.writeBytes(bytes(from, length));
         }
-        return new Answer(status, body.toString(StandardCharsets.UTF_8), etag);
+        return new Answer(status, body.toString(StandardCharsets.UTF_8), etag, isStale, isLast);
     }
 
     /** Reads one chunk of a body. The last one is empty. */

@@ -7,19 +7,21 @@ record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere see
         JobsForTheLiving jobs, JobsOnce jobsOnce, MessagesInOrder messages, OneOrder oneOrder, OneHolder oneHolder, CopiesInTime copies, EqualNodes equalNodes,
         SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored,
         SideEffectsOnce sideEffects,
-        NothingReturns nothingReturns, LaterWritesStay laterWrites, FeedsComplete feeds, SerialResults races) {
+        NothingReturns nothingReturns, LaterWritesStay laterWrites, FeedsComplete feeds, SerialResults races,
+        StaleNodesSaySo staleNodes) {
 
     static Judges with(Troubles troubles) {
         return new Judges(new OwnAnswers(), new NobodyWaits(troubles), new SeenEverywhere(troubles), new NothingUndone(troubles), new WholeSteps(troubles),
                 new JobsForTheLiving(troubles), new JobsOnce(troubles), new MessagesInOrder(troubles), new OneOrder(troubles), new OneHolder(), new CopiesInTime(troubles),
                 new EqualNodes(), new SentinelsAgree(troubles), new RenewalsHold(troubles), new LibrariesEverywhere(troubles),
                 new RestoredKeys(troubles), new SideEffectsOnce(troubles), new NothingReturns(troubles),
-                new LaterWritesStay(troubles), new FeedsComplete(troubles), new SerialResults(troubles));
+                new LaterWritesStay(troubles), new FeedsComplete(troubles), new SerialResults(troubles),
+                new StaleNodesSaySo(troubles));
     }
 
     List<Verdict> verdicts() {
         return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes, sentinels,
-                renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds, races)
+                renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds, races, staleNodes)
                 .stream().map(Judge::verdict).toList();
     }
 

@@ -17,11 +17,13 @@ final class NodeWatch implements Runnable {
     private static final int MAX_IN_SYNC = 16;
     /** From this part of its memory on, a node may evict entries. */
     private static final double FULL = 0.8;
+    private static final String MISSING_KEY = "trial/none";
 
     private final TestedNode node;
     private final Credentials credentials;
     private final Troubles troubles;
     private final Served served;
+    private final StaleNodesSaySo staleNodes;
     private @Nullable SocketConnection connection;
     private String origin = "";
     /** When it was last asked something that it answered. It may have ended right after that. */
@@ -32,11 +34,12 @@ final class NodeWatch implements Runnable {
     private volatile long silentNanos;
     private volatile boolean ended;
 
-    NodeWatch(TestedNode node, Credentials credentials, Troubles troubles, Served served) {
+    NodeWatch(TestedNode node, Credentials credentials, Troubles troubles, Served served, StaleNodesSaySo staleNodes) {
         this.node = node;
         this.credentials = credentials;
         this.troubles = troubles;
         this.served = served;
+        this.staleNodes = staleNodes;
     }
 
     @Override
@@ -82,11 +85,23 @@ final class NodeWatch implements Runnable {
             if (now - goodNanos - EVERY_MILLIS * 1_000_000L > LATE_NANOS) {
                 onSilence(now);
             }
-            onView(Json.parse(reply.items().get(1).text()), now);
+            Object view = Json.parse(reply.items().get(1).text());
+            onView(view, now);
+            staleNodes.onView(node, view, now);
             goodNanos = asked;
             viewedNanos = asked;
             answers = true;
             served.onAnswer(now);
+            if (!to.hasEnded() && StaleNodesSaySo.lacksMajority(view) && !troubles.isStrong(MISSING_KEY)) {
+                Command read = Command.exactly(Reply.NOTHING, "HTTP", "GET", "/v1/entries/" + MISSING_KEY);
+                to.send(List.of(read), Ending.STAYS);
+                if (!to.read(read).isError() && !to.wasStale()) {
+                    staleNodes.onUnmarkedRead(node, asked);
+                }
+            }
+            if (to.hasEnded()) {
+                close();
+            }
         } catch (IOException e) {
             close();
             onSilence(System.nanoTime());

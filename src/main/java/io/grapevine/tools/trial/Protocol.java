@@ -15,4 +15,14 @@ interface Protocol {
      * @throws MalformedAnswerException if it is none of this protocol
      */
     Reply read(Command command, InputStream from) throws IOException;
+
+    /** Whether the last answer said that the node closes the connection. */
+    default boolean hasEnded() {
+        return false;
+    }
+
+    /** Whether the last answer was marked as stale. */
+    default boolean wasStale() {
+        return false;
+    }
 }

@@ -81,6 +81,16 @@ final class SocketConnection implements Connection {
     }
 
     @Override
+    public boolean hasEnded() {
+        return protocol.hasEnded();
+    }
+
+    /** Whether the last answer was marked as stale. */
+    boolean wasStale() {
+        return protocol.wasStale();
+    }
+
+    @Override
     public void hangUp(Ending ending) {
         if (ending.how() == Ending.How.RESETS) {
             try {

@@ -83,7 +83,7 @@ public final class Trial {
         long began = System.nanoTime();
         Served served = new Served(began);
         Map<TestedNode, NodeWatch> watches = new LinkedHashMap<>();
-        nodes.forEach(node -> watches.put(node, new NodeWatch(node, credentials, troubles, served)));
+        nodes.forEach(node -> watches.put(node, new NodeWatch(node, credentials, troubles, served, judges.staleNodes())));
         List<Thread> watching = new ArrayList<>(watches.values().stream().map(watch -> start(watch, "trial-watch")).toList());
         List<TestedNode.Address> sentinels = finder.sentinels();
         watching.add(start(() -> judges.sentinels().watch(sentinels, credentials), "trial-sentinels"));

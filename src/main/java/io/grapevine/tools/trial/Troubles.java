@@ -147,6 +147,10 @@ final class Troubles {
         strongPrefixes.add(prefix);
     }
 
+    synchronized boolean isStrong(String key) {
+        return strongPrefixes.stream().anyMatch(key::startsWith);
+    }
+
     /** As {@link #canLose}, but only for a strong key, whose writes depend on the voters and not on their own node. */
     synchronized boolean canLoseIfStrong(String key, long fromNanos, long toNanos) {
         return strongPrefixes.stream().anyMatch(key::startsWith) && canLose(key, fromNanos, toNanos);

@@ -36,6 +36,9 @@ final class MergedOperator {
     /** In this time, nodes with the same state notice that they are in sync. */
     private static final long IN_SYNC_NANOS = 2 * SECOND;
 
+    /** A node notices a cut after 1.5 s, or later if its probes are slow after an earlier fault. */
+    private static final long SURELY_STALE_NANOS = 9 * SECOND;
+
     private final Run run;
     private final Simulator simulator;
     private final SimulatedCluster cluster;
@@ -141,6 +144,8 @@ final class MergedOperator {
     }
 
     private void cut(Machine away) {
+        processOf(away).driver().trackStaleness();
+        long cutNanos = simulator.nanos();
         cutOff(away);
         boolean movesClock = movesClocks && simulator.chance(0.5);
         if (movesClock) {
@@ -148,6 +153,9 @@ final class MergedOperator {
         }
         writeWithout(away, simulator.chance(0.6), !movesClock);
         resetClocks();
+        if (simulator.nanos() - cutNanos > SURELY_STALE_NANOS) {
+            checkStaleUntilCaughtUp(processOf(away));
+        }
         run.faults.reconnect();
         write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
     }
@@ -177,7 +185,9 @@ final class MergedOperator {
 
     private void pause(Machine away) {
         NodeProcess node = processOf(away);
+        node.driver().trackStaleness();
         run.faults.pause(node, simulator.duration(2 * SECOND, LONGEST_FAULT_NANOS));
+        simulator.after(node.pausedUntilNanos() - simulator.nanos() - 1, () -> checkStaleUntilCaughtUp(node));
         write(running(), node.pausedUntilNanos() - simulator.nanos() + SECOND, 60);
     }
 
@@ -251,6 +261,31 @@ final class MergedOperator {
                 checkWhenReady(node, expected);
             }
         });
+    }
+
+    /** A node that is away says that it is stale. When it turns fresh, it has to show what the others know now. */
+    private void checkStaleUntilCaughtUp(NodeProcess away) {
+        if (!isStale(away)) {
+            simulator.fail("unmarked", away + " is away, but does not say that it is stale");
+        }
+        checkWhenFresh(away, knowledge.ofAny(running()), running());
+    }
+
+    private void checkWhenFresh(NodeProcess node, BitSet expected, List<NodeProcess> sources) {
+        simulator.after(10 * MILLI, () -> {
+            if (!sources.stream().allMatch(NodeProcess::isAlive)) {
+                return;
+            } else if (node.isPaused() || isStale(node)) {
+                checkWhenFresh(node, expected, sources);
+            } else {
+                knowledge.of(node).or(expected);
+                clients.checkAllKeys(node, "as the node turns fresh");
+            }
+        });
+    }
+
+    private static boolean isStale(NodeProcess node) {
+        return node.driver().staleness().at(node.driver().nanos()).isStale();
     }
 
     private void restart(Machine machine) {

@@ -23,6 +23,7 @@ final class HoldingsCheck implements Consumer<Node> {
     private static final Set<String> PROCESSES = Set.of(
             "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "TouchHandover.transfers",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
+            "Resync.agreedNanos", "Resync.compared",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
             "MemberTable.live", "MemberTable.liveByAddress", "MemberTable.liveByName", "PeerTable.byOrigin",
