@@ -2057,6 +2057,11 @@ components:
         labels: {type: array, items: {type: string}}
         version: {type: string}
         readiness: {type: string}
+        stale:
+          type: [string, 'null']
+          description: >-
+            Why the node may lack acknowledged writes: `isolated` (it reaches no majority), `loading` or `catching-up`.
+            Null if it is fresh.
         entries: {type: integer, format: int64}
         bytes: {type: integer, format: int64}
         maxBytes: {type: integer, format: int64}

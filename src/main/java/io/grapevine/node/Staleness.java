@@ -1,5 +1,8 @@
 package io.grapevine.node;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
 /** Whether a node may lack writes that other nodes have acknowledged, and why ("Stale nodes" in docs/CONCEPTS.md). */
 public enum Staleness {
     FRESH("this node is in contact with a majority of the members, and has caught up"),
@@ -23,6 +26,11 @@ public enum Staleness {
     /** Whether the reply to a write is marked as stale. */
     public boolean marksWrites() {
         return this != FRESH;
+    }
+
+    /** Its stable name for programs, such as {@code catching-up}; null if the node is not stale. */
+    public @Nullable String code() {
+        return isStale() ? name().toLowerCase(Locale.ROOT).replace('_', '-') : null;
     }
 
     /** A sentence for clients and operators. */

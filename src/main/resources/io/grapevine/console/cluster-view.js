@@ -17,6 +17,7 @@ const RATE_STEP_MILLIS = 250;
 const LOAD_MILLIS = 5000;
 const NODE_COLUMNS = ['Name', 'State', 'Memory', 'Java heap', 'Version', 'Round trip', 'Address', 'Labels'];
 const SOURCE_COLUMNS = ['Keys', 'Upstream', 'State', 'Hit rate', 'Cached values'];
+const STALE = 'This node is catching up, and marks its answers as stale.';
 /** Who has more than that uses the cluster for something, and did not come to try it. */
 const MOST_TRIAL_ENTRIES = 20;
 
@@ -79,7 +80,9 @@ export function open(root, {access, members, feed, load}) {
     const sorted = [...nodes].sort((one, other) => worry(one) - worry(other));
     show(rows, sorted.slice(0, MOST_ROWS), node => node.name, node => createRow(() => forget(node.name, outcome)), (row, node) => {
       updateRow(row, node, isLiving(node) ? reports.of(node.name) : null);
-      row.querySelector('button').hidden = !access.may('admin') || node.isUnknown || node.state !== 'dead' && node.state !== 'left';
+      // The members that an isolated node takes for dead may be the healthy majority.
+      const isGone = node.state === 'left' || node.state === 'dead' && self.stale !== 'isolated';
+      row.querySelector('button').hidden = !access.may('admin') || node.isUnknown || !isGone;
     });
     voters.update(members.problem ? null : members.strong);
     contention.update(members.contention);
@@ -144,8 +147,16 @@ function summary(nodes, self, strong, changesPerSecond) {
   if (!self.connected) {
     return `${size} It still serves its clients, but exchanges no writes with the other nodes.`;
   }
+  if (self.stale === 'isolated') {
+    return 'Either the other nodes are down, or this one is isolated: look at the console of another node. '
+        + `This node keeps serving merged keys, and marks its answers as stale.${
+          strong?.state === 'no-leader' && strong.problem ? ` ${sentence(strong.problem)}` : ''}`;
+  }
   if (strong?.conflict || strong?.state === 'no-leader' && strong.problem) {
-    return `${strong.problem[0].toUpperCase()}${strong.problem.slice(1)}. Merged keys are not affected.`;
+    return `${sentence(strong.problem)} ${self.stale ? STALE : 'Merged keys are not affected.'}`;
+  }
+  if (self.stale) {
+    return `${size} ${STALE}`;
   }
   if (strong && strong.state !== 'healthy') {
     return `${strong.summary}. ${size}`;
@@ -153,6 +164,10 @@ function summary(nodes, self, strong, changesPerSecond) {
   const lost = nodes.some(node => node.state === 'dead' || node.state === 'suspect');
   return `${size}${changesPerSecond >= 0.3 ? ` ${decimal(changesPerSecond)} ${decimal(changesPerSecond) === '1' ? 'change' : 'changes'} per second.` : ''}${
       lost ? ' The other nodes keep serving, and a node that comes back catches up by itself.' : ''}`;
+}
+
+function sentence(text) {
+  return `${text[0].toUpperCase()}${text.slice(1)}.`;
 }
 
 function createRow(onForget) {

@@ -61,6 +61,9 @@ export function headline(nodes, self, strong) {
   if (strong?.conflict) {
     return 'Strong keys have conflicting histories';
   }
+  if (self.stale === 'isolated') {
+    return `${self.name} reaches no majority of the nodes`;
+  }
   if (strong?.state === 'no-leader') {
     return 'Strong keys have no leader';
   }

@@ -129,6 +129,7 @@ final class ForgetTest {
             cluster.awaitState(2, MemberState.DEAD);
             cluster.awaitState(3, MemberState.DEAD);
 
+            assertThat(cluster.run(1, "doctor")).contains("Or node-1 is the isolated one", "First run 'grapevine doctor'");
             assertThat(cluster.run(1, "forget", "node-3")).startsWith("4 ").contains("only 1 of 3 members", "--force");
             assertThat(cluster.run(1, "forget", "node-3", "--force")).startsWith("0 node-3 was forgotten by node-1.");
             assertThat(cluster.run(1, "forget", "node-2")).startsWith("0 ");

@@ -163,6 +163,10 @@ final class StaleNodeTest {
             assertThat(call("GET /health/ready?fresh=true", ""))
                     .startsWith("http/1.1 503")
                     .contains("isolated one");
+            assertThat(http(0).cluster().at("/self/stale").asText()).isEqualTo("isolated");
+            assertThat(call("GET /v1/entries/a", "", "Grapevine-Read: majority"))
+                    .startsWith("http/1.1 503")
+                    .contains("isolated one");
             try (FeedClient late = FeedClient.ofLines(node(0).http().port(), "prefix=&list=true")) {
                 assertThat(late.line()).contains("\"stale\"");
             }

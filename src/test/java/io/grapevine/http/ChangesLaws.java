@@ -136,7 +136,7 @@ class ChangesLaws {
                     etags.clear();
                     id = null;
                 }
-                case "listed", "heartbeat" -> { }
+                case "listed", "heartbeat", "stale", "fresh" -> { }
                 default -> throw new AssertionError(line);
             }
         }

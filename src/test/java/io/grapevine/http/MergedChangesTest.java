@@ -8,6 +8,7 @@ import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code GET /v1/changes} for values that several nodes write. */
@@ -21,6 +22,10 @@ final class MergedChangesTest {
             for (int count = 1; count <= 4; count++) {
                 cluster.node(count % 2).cache().command("INCR", "visits");
                 JsonNode change = requireNonNull(feed.next());
+                while (List.of("stale", "fresh").contains(change.path("kind").asText())) {
+                    // A busy machine has paused a node.
+                    change = requireNonNull(feed.next());
+                }
                 assertThat(change.path("value").asInt()).isEqualTo(count);
                 assertThat(change.path("etag").asText())
                         .isEqualTo('"' + requireNonNull(cluster.node(0).cache().get("visits")).version() + '"');

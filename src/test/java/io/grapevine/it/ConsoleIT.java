@@ -635,6 +635,11 @@ class ConsoleIT {
 
             Cluster.result(others.get(1).close());
             awaitVoters("Strong keys have no leader: these voters are missing", others.get(1).name() + "\tmissing");
+            for (GrapevineNode other : others) {
+                tab.awaitText(other.name() + " was declared dead");
+            }
+            tab.awaitText(leader + " reaches no majority of the nodes");
+            assertThat(tab.text()).contains("this one is isolated").doesNotContain("not affected", "Forget");
             checkLooks();
             tab.open("about:blank");
         }

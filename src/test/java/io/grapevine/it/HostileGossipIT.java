@@ -98,6 +98,8 @@ class HostileGossipIT {
                 cluster.node(0).driver().<Long>call((n, now) -> n.counters().forged()) >= 3);
         assertThat(cluster.client(0).stateOf("node-3")).isEqualTo("none");
         assertThat(cluster.client(0).get("forged")).isEqualTo("<404>");
+        // For its first seconds, it cannot tell that it is alone.
+        await().atMost(Patience.TIME).until(() -> !outside.get("secret").equals("<503>"));
         assertThat(outside.get("secret")).isEqualTo("<404>");
         assertThat(outside.aliveCount()).isEqualTo(1);
         // It contacts each of the two seeds six times within its joinTimeout, and each of them answers that it cannot read this.

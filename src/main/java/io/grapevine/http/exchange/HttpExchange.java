@@ -516,13 +516,20 @@ public final class HttpExchange {
         if (status == 413) {
             loop.reportTooLarge(method(), route, detail);
         }
-        Refusal.answer(this, status, Quote.abridged(detail));
+        Refusal.answer(this, status, Quote.abridged(withIsolation(status, detail)));
+    }
+
+    /** A node that misses the others cannot tell whether they have failed. Its client can find out. */
+    private String withIsolation(int status, String detail) {
+        boolean missesOthers = (status == 503 || status == 504) && route.isWatched(method())
+                && loop.service().cluster().staleness() == Staleness.ISOLATED;
+        return missesOthers ? detail + " (" + Staleness.ISOLATED.reason() + ", and another node can answer)" : detail;
     }
 
     /** As {@link #refuse}, and tells the reason on each API. */
     public void refuseWithReason(int status, String detail) {
         if (route.api() == Api.DISPERSE) {
-            Refusal.disperse(this, status, detail);
+            Refusal.disperse(this, status, withIsolation(status, detail));
         } else {
             refuse(status, detail);
         }

@@ -78,8 +78,8 @@ public final class AdminRoutes {
     // ---- the node
 
     private void viewCluster(HttpExchange exchange) {
-        byte[] json =
-                ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(), routes.clusterFields());
+        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(), cluster.staleness(),
+                routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 

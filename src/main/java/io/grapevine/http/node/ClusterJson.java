@@ -5,6 +5,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.node.ClusterView;
+import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
@@ -31,10 +32,10 @@ final class ClusterJson {
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Collection<JsonText.Content> fieldsOfParts) {
+            Staleness staleness, Collection<JsonText.Content> fieldsOfParts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
-            writeSelf(json, view);
+            writeSelf(json, view, staleness);
             Map<Origin, ReplicationLag> lags = new HashMap<>();
             view.queues().forEach(queue -> lags.put(queue.peer(), queue.lag()));
             json.writeArrayFieldStart("members");
@@ -66,7 +67,7 @@ final class ClusterJson {
         });
     }
 
-    private static void writeSelf(JsonGenerator json, ClusterView view) throws IOException {
+    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness) throws IOException {
         json.writeObjectFieldStart("self");
         json.writeStringField("name", view.self().name());
         json.writeStringField("origin", view.self().origin().toString());
@@ -75,6 +76,7 @@ final class ClusterJson {
         writeState(json, view.self(), view.readiness().ready());
         json.writeStringField("version", VERSION);
         json.writeStringField("readiness", view.readiness().reason());
+        json.writeStringField("stale", staleness.code());
         json.writeNumberField("entries", view.entries());
         json.writeNumberField("bytes", view.liveBytes());
         json.writeNumberField("maxBytes", view.maxBytes());

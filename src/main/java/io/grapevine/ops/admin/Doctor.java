@@ -2,6 +2,7 @@ package io.grapevine.ops.admin;
 
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.link.MemberRequests.Replies;
+import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberRecord;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -81,15 +82,20 @@ final class Doctor {
         }
         List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name)
                 .filter(name -> !udpBlocked.contains(name)).toList());
+        boolean isIsolated = driver.staleness().at(driver.nanos()) == Staleness.ISOLATED;
+        String orIsolated = " Or " + driver.name() + " is the isolated one: it reaches no majority, and may be stale.";
         if (!dead.isEmpty()) {
             // No member can be forgotten while strong keys have no leader.
             String when = strong.lacksLeader() ? " once strong keys have a leader" : "";
-            findings.add(new Finding(Check.MEMBER_DOWN, dead, "The node has crashed, or is cut off from the network.",
-                    "Start it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'" + when + "."));
+            findings.add(new Finding(Check.MEMBER_DOWN, dead,
+                    "The node has crashed, or is cut off from the network." + (isIsolated ? orIsolated : ""),
+                    (isIsolated ? "First run 'grapevine doctor' at that node. If it is down, start" : "Start")
+                            + " it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'" + when + "."));
         }
         List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
         if (!silent.isEmpty()) {
-            findings.add(new Finding(Check.NO_ANSWER, silent, "The node is marked alive, but did not answer " + driver.name() + " over TCP.",
+            findings.add(new Finding(Check.NO_ANSWER, silent, "The node is marked alive, but did not answer " + driver.name() + " over TCP."
+                    + (isIsolated ? orIsolated : ""),
                     "Check that it is running, and that its gossip port is open for TCP as well as UDP."));
         }
     }

@@ -115,7 +115,8 @@ abstract class NodeCommand implements Callable<Integer> {
 
     final void warnIfStale(Answer answer) {
         if (answer.header("Grapevine-Stale").equals("true")) {
-            say(answer.node() + " is out of touch with the other nodes or their leader, so its answer may be out of date");
+            say(answer.node() + " lacks contact with a majority or the leader, or is catching up,"
+                    + " so its answer may be out of date");
         }
     }
 
