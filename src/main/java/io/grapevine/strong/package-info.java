@@ -15,6 +15,7 @@
  * </ol>
  *
  * <p>A leader that is deposed undoes what is uncommitted, and its requests are sent to the next one. That one finds in the {@code ReplyTable} whether they have run.
+ * A client may also repeat a write at another node. The {@code IdempotencyTable} recognizes that by the client's key.
  *
  * <p>Messages and writes to merged keys are not in the log. They are {@linkplain io.grapevine.node.strong.WriteStaging staged}, and the leader releases them when their record
  * commits ({@code SideEffects}), also if it is deposed by then ({@code UndecidedSideEffects}).

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -306,6 +307,23 @@ class UpgradeIT {
         }
     }
 
+    /**
+     * Puts idempotency keys into the log, the state and the files. Both versions have to accept the headers.
+     *
+     * @param isUpgraded whether all nodes have this version, so that a retry must not run
+     */
+    private void addWithRetryHeaders(boolean isUpgraded) {
+        String name = UUID.randomUUID().toString();
+        String[] headers = {"Idempotency-Key", name, "Grapevine-Deadline", "9000000000"};
+        for (int node = 0; node < NODES; node++) {
+            NodeClient client = processes.client(node);
+            NodeClient.Answer sum = soon().until(
+                    () -> client.call("POST", "/v1/counters/q:" + name + "?add=1&max=99", new byte[0], headers),
+                    answer -> answer.statusCode() < 500);
+            assertThat(new String(sum.body(), UTF_8)).startsWith(isUpgraded ? "{\"sum\":1," : "{\"sum\":");
+        }
+    }
+
     private void expectStrongKeysEverywhere() {
         for (int node = 0; node < NODES; node++) {
             for (int write = 1; write <= writes; write++) {
@@ -426,6 +444,7 @@ class UpgradeIT {
                 clients.writeEverywhere();
                 writeAndLookEverywhere();
                 writeStrongKeysEverywhere();
+                addWithRetryHeaders(!byPrevious && node == NODES - 1);
                 expectHeld(node, token);
             }
             lookAtAllThatWasWritten();
@@ -504,6 +523,7 @@ class UpgradeIT {
             clients.check();
             fill();
             writeAndLookEverywhere();
+            addWithRetryHeaders(true);
             restartAll(this::stop, true);
             clients.check();
             lookAtAllThatWasWritten();
@@ -511,6 +531,7 @@ class UpgradeIT {
             restartAll(this::stop, false);
             lookAtAllThatWasWritten();
             expectFilled(0);
+            addWithRetryHeaders(true);
             restartAll(this::kill, true);
             clients.check();
         }

@@ -49,6 +49,7 @@ final class MutantsLaws {
         all.addAll(OperatorMutants.all());
         all.addAll(VotersMutants.all());
         all.addAll(TrialMutants.all());
+        all.addAll(RetryMutants.all());
         for (Mutant mutant : MapMutants.all()) {
             Integer seed = MapMutants.SEEN_IN_SMALL_SCOPE.get(mutant.name());
             if (seed != null) {

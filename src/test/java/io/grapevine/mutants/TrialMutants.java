@@ -50,6 +50,10 @@ final class TrialMutants {
                         "sighting.lacksElements()", "sighting.key().isEmpty()"),
                 of("a partition excuses what comes back", "anElementThatComesBackOrIsLostIsFound", "Sighting",
                         "troubles.canLoseIfStrong(", "troubles.canLose("),
+                of("a late write may be made", "aLateOrRepeatedWriteIsFound", "RetriesAreSafe",
+                        "status < 300 || isShown", "status < 300"),
+                of("a retry may get another response", "aLateOrRepeatedWriteIsFound", "RetriesAreSafe",
+                        "!got.equals(expected)", "got.isEmpty()"),
                 of("nodes may differ", "differentNodesAreFound", "EqualNodes", "!difference.isEmpty()", "difference.length() > 99"));
     }
 }

@@ -1,8 +1,10 @@
 package io.grapevine.strong;
 
 import io.grapevine.base.Bytes;
+import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
@@ -38,6 +40,7 @@ import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.RaftMessage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -135,6 +138,13 @@ final class MessageSamples {
         Bytes key = Bytes.wrap(new byte[] {'k'});
         Bytes text = Bytes.wrap(new byte[] {'t'});
         add(MessageKind.REQUEST, "", request(PAYLOAD)::write);
+        IdempotencyKey retried = new IdempotencyKey(9, 10, 11);
+        add(MessageKind.REQUEST, "retried",
+                new Request(new Slot(1, 2), 3, 4, 5, true, 6, 7, PAYLOAD, false, 8, retried)::write);
+        for (WriteAttempt.Verdict verdict : EnumSet.complementOf(EnumSet.of(WriteAttempt.Verdict.NONE))) {
+            Outcome outcome = verdict.isRefusal() ? Outcome.NOT_RUN : Outcome.DONE;
+            add(MessageKind.ANSWER, verdict.name(), Answer.to(request(PAYLOAD), outcome, 8, PAYLOAD).with(verdict)::write);
+        }
         add(MessageKind.ANSWER, "rejected", Answer.rejecting(request(PAYLOAD))::write);
         for (Outcome outcome : Outcome.values()) {
             add(MessageKind.ANSWER, outcome.name(), Answer.to(request(PAYLOAD), outcome, 8, PAYLOAD)::write);

@@ -30,7 +30,12 @@ public final class LoneLog implements StrongTransport {
     /** @param prefixes of strong keys */
     public static LoneLog of(Cache cache, List<String> voters, List<String> prefixes) {
         ByteKeyCache keys = ByteKeyCache.of(cache);
-        keys.driver().run((node, now) -> node.onRestored(now));
+        keys.driver().run((node, now) -> {
+            node.onRestored(now);
+            // Without a gossip loop, the node counts as paused a second later. If the log first asked then, it would
+            // wait for ever. A node that has once had its entries keeps saying so.
+            node.lifecycle().hasEntries(now);
+        });
         LoneLog log = new LoneLog(new StrongService(keys.driver(), new StrongSettings(prefixes, voters, QuorumPolicy.MAJORITY_UNLESS_TWO_NODES,
                 EvictionRule.NONE, StrongSettings.COMPACTION_INTERVAL, 0, 0, ""), new SplittableRandom(1)));
         StrongKeys.of(keys).setService(log.service);

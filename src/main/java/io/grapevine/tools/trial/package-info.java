@@ -13,6 +13,8 @@
  * <li>It removes a missing key, writes it at another node, and reports a write that the earlier removal has cancelled.
  * <li>It sends two HTTP writes for one key to two nodes at once, and reports a value or TTL that neither order gives on
  *     a single server, unless it is a documented exception.
+ * <li>It sends writes past their deadline, and repeats writes to strong keys and locks with an idempotency key at
+ *     random nodes. It reports a late write that is made, and a retry that gets another response.
  * <li>It mirrors each node through the change feed, and reports a change that is missing, repeated or invented.
  * <li><b>Documented behavior is not a violation.</b> A node that is unresponsive, not ready or partitioned may serve
  *     stale values, and a full cache may lack keys. If two nodes fail at once, they may lose a write, but not to a

@@ -108,6 +108,9 @@ final class MergedOperator {
             settle();
         }
         checkNothingWaits();
+        if (!movesClocks) {
+            abandonRequests();
+        }
     }
 
     // ---- actions
@@ -189,6 +192,14 @@ final class MergedOperator {
         run.faults.pause(node, simulator.duration(2 * SECOND, LONGEST_FAULT_NANOS));
         simulator.after(node.pausedUntilNanos() - simulator.nanos() - 1, () -> checkStaleUntilCaughtUp(node));
         write(running(), node.pausedUntilNanos() - simulator.nanos() + SECOND, 60);
+    }
+
+    private void abandonRequests() {
+        int away = simulator.random.nextInt(members.size());
+        LateRequests requests = new LateRequests(run);
+        requests.send(processOf(members.get(away)), processOf(members.get((away + 1) % members.size())));
+        settle();
+        requests.check(running());
     }
 
     private void takeDown(Machine away) {

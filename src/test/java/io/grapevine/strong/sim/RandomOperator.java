@@ -37,6 +37,7 @@ final class RandomOperator {
     private final SimulatedCluster cluster;
     private final Faults faults;
     private final Workload workload;
+    private final RetryingClients retrying;
     /** A random selection with repetitions, so that runs differ in what dominates them. */
     private final List<Action> actions = new ArrayList<>(List.of(Action.STOP, Action.STOP, Action.CRASH, Action.WIPE, Action.START, Action.START));
     private final List<Operation> longWrites = new ArrayList<>();
@@ -49,6 +50,7 @@ final class RandomOperator {
         this.simulator = run.simulator;
         this.cluster = run.cluster;
         this.faults = run.faults;
+        this.retrying = new RetryingClients(cluster);
         this.workload = new Workload(simulator, Workload.STRONG_PREFIX, List.of(Workload.Kind.COUNTER,
                 simulator.pick(List.of(Workload.Kind.REGISTER, Workload.Kind.QUEUE, Workload.Kind.TRANSFER, Workload.Kind.LOCK))));
         for (int count = simulator.random.nextInt(1, 8); count > 0; count--) {
@@ -86,6 +88,9 @@ final class RandomOperator {
         run.clients.start(workload);
         if (simulator.chance(0.15)) {
             run.atomicClients.start();
+        }
+        if (simulator.chance(0.3)) {
+            retrying.start();
         }
         if (simulator.chance(0.85)) {
             run.await("no first group", () -> pods().stream().allMatch(Machine::isReady) && cluster.leader() != null, cluster::describe);
@@ -236,7 +241,9 @@ final class RandomOperator {
         // A fault that is a moment old has not shown yet, and the nodes would still pass for ready.
         faults.heal();
         simulator.run(SECOND);
+        retrying.stop();
         run.settle(workload);
+        retrying.check();
         checkLongValues();
         run.checkLinearizable(operation -> true);
         run.atomicJudge.check();

@@ -77,6 +77,22 @@ final class JudgesTest {
     }
 
     @Test
+    void aLateOrRepeatedWriteIsFound() {
+        RetriesAreSafe judge = new RetriesAreSafe(troubles);
+        troubles.onVoters();
+        troubles.add(ONE, past, past + 20 * SECOND);
+        troubles.add(TWO, past + 10 * SECOND, past + 20 * SECOND);
+        judge.onLateWrite("refused", ONE, 503, false);
+        judge.onResponse("same", ONE, "200 1", "200 1", past, past + SECOND);
+        judge.onResponse("lost with two voters", ONE, "200 1", "200 2", past, past + 15 * SECOND);
+        assertThat(verdict(judge).faults()).isZero();
+        judge.onLateWrite("accepted", ONE, 201, false);
+        judge.onLateWrite("made", ONE, 503, true);
+        judge.onResponse("twice", TWO, "200 1", "200 2", past, past + SECOND);
+        assertThat(verdict(judge).faults()).isEqualTo(3);
+    }
+
+    @Test
     void anOldOrLostFunctionIsFound() {
         LibrariesEverywhere judge = new LibrariesEverywhere(troubles);
         troubles.add(TWO, past + SECOND, past + 2 * SECOND);

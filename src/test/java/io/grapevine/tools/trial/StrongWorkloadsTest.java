@@ -44,6 +44,11 @@ final class StrongWorkloadsTest {
                     return judges.oneOrder().swapCount() > 0 && judges.sideEffects().verdict().checks() > 0;
                 });
             }
+            Retries retries = new Retries(List.of(node), credentials, keys, judges.retries(), random);
+            soon().until(() -> {
+                retries.tryRound();
+                return judges.retries().verdict().checks() >= 50;
+            });
             troubles.decide();
             assertThat(judges.oneOrder().verdict().checks()).isPositive();
             assertThat(judges.verdicts()).allSatisfy(verdict -> assertThat(verdict.texts()).isEmpty());

@@ -102,7 +102,8 @@ final class TrialIT {
             if (MINUTES >= LONG_MINUTES && !TrialNodes.isOtherVersion()) {
                 assertThat(judges.restored().verdict().checks()).as("reads after a successful restore; left out: %s", result.problems()).isPositive();
                 assertThat(judges.sentinels().verdict().checks()).as("comparisons of the sentinels").isPositive();
-                assertThat(List.of(judges.nothingReturns(), judges.laterWrites(), judges.feeds(), judges.races()))
+                assertThat(List.of(judges.nothingReturns(), judges.laterWrites(), judges.feeds(), judges.races(),
+                        judges.retries()))
                         .allSatisfy(judge -> assertThat(judge.verdict().checks()).isPositive());
                 assertThat(judges.oneOrder().swapCount()).as("successful writes with If-Match").isPositive();
                 assertThat(judges.sideEffects().verdict().checks()).as("side effects of strong scripts that were seen").isPositive();
