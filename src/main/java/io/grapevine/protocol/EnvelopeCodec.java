@@ -7,6 +7,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.store.block.EntryBlock;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,8 +35,10 @@ public final class EnvelopeCodec {
     /** This is added to the number of a frame that takes long to decode, however short it is. No node sends so many. */
     private static final long LONG_MARK = 1L << 55;
     private static final int PLAIN_HEADER_BYTES = EnvelopeHeader.BYTES + Origin.BYTES + Long.BYTES;
-    /** Longer envelopes are opened in a buffer of their own. */
+    /** Longer envelopes are opened in the {@link #frameBuffer}. */
     private static final int BUFFER_BYTES = 1_500;
+    /** Longer frames are opened in a buffer of their own. */
+    private static final int MAX_FRAME_BUFFER_BYTES = 256 << 10;
 
     private final EnvelopeHeader header;
     private final List<Mac> macs = new ArrayList<>();
@@ -43,6 +46,8 @@ public final class EnvelopeCodec {
     /** Whether something else than the cluster's name authenticates messages. */
     private final boolean hasSecret;
     private final byte[] buffer = new byte[BUFFER_BYTES];
+    /** Weak, so that it only takes memory while frames follow each other closely. */
+    private WeakReference<byte[]> frameBuffer = new WeakReference<>(buffer);
     /** For the next datagram; null while one is being filled. */
     private byte @Nullable [] spare;
 
@@ -296,7 +301,7 @@ public final class EnvelopeCodec {
      */
     byte[] open(byte[] bytes, int version) throws MalformedDatagramException {
         if (isEncrypted(version)) {
-            byte[] opened = bytes.length <= buffer.length ? buffer : new byte[bytes.length];
+            byte[] opened = bytes.length <= buffer.length ? buffer : frameBuffer(bytes.length);
             cipher.open(bytes, opened);
             return opened;
         }
@@ -304,6 +309,18 @@ public final class EnvelopeCodec {
             throw new MalformedDatagramException(Reason.FORGED, "the MAC does not match");
         }
         return bytes;
+    }
+
+    private byte[] frameBuffer(int length) {
+        byte[] known = frameBuffer.get();
+        if (known != null && known.length >= length) {
+            return known;
+        }
+        byte[] fresh = new byte[length];
+        if (length <= MAX_FRAME_BUFFER_BYTES) {
+            frameBuffer = new WeakReference<>(fresh);
+        }
+        return fresh;
     }
 
     /** Whether the MAC at the end of an envelope in plain text was made with one of this node's secrets. */
