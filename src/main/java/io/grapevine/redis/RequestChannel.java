@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import io.grapevine.redis.resp.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class RequestChannel extends AbstractChannel {
 
     /** Past it, no further command of the request runs. */
-    static final int MAX_REPLY_BYTES = 16 << 20;
+    static final int MAX_REPLY_BYTES = Reply.MAX_HTTP_BYTES;
 
     /** As much as Netty reads from a socket at once. Then other clients have their turn. */
     private static final int PART_BYTES = 65_536;

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends Redis commands over HTTP, as the clients of Upstash do. All tests share one node, which has no Redis port. */
 class RedisOverHttpTest {
@@ -192,9 +193,25 @@ class RedisOverHttpTest {
         }
         JsonNode answers = JSON.readTree(post("/pipeline", commands.toString()).substring(4));
         assertThat(answers).hasSize(12);
-        assertThat(answers.get(6).path("result").asText()).hasSize(2 << 20);
-        assertThat(answers.get(7).path("error").asText()).contains("its reply is left out");
+        assertThat(answers.get(7).path("result").asText()).hasSize(2 << 20);
+        assertThat(answers.get(8).path("error").asText()).contains("there is no reply");
         assertThat(answers.get(11).path("error").asText()).contains("there is no reply");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/multi-exec", "/pipeline"})
+    void aCommandReturnsWhatItRemovesOrElseRemovesNothing(String path) throws IOException {
+        String value = "\0" + "x".repeat((2 << 20) - 1);
+        ArrayNode commands = JSON.createArrayNode();
+        for (int i = 0; i < 10; i++) {
+            post("/set/taken" + i, value);
+            commands.addArray().add("GETDEL").add("taken" + i);
+        }
+        JsonNode answers = JSON.readTree(post(path, commands.toString()).substring(4));
+        for (int i = 0; i < 10; i++) {
+            assertThat(answers.get(i).path("result").asText().equals(value)).as("reply %d", i).isEqualTo(i < 8);
+            assertThat(get("/del/taken" + i)).isEqualTo("200 {\"result\":" + (i < 8 ? 0 : 1) + "}");
+        }
     }
 
     // ---- databases and rights

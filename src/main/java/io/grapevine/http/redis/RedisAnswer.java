@@ -3,7 +3,6 @@ package io.grapevine.http.redis;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.ResponseBody;
-import io.grapevine.http.syntax.Utf8;
 import io.grapevine.net.replies.RespParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
@@ -15,19 +14,16 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The answer to a {@link RedisRequest}: the replies of the Redis protocol (RESP2) as JSON. */
+/**
+ * The answer to a {@link RedisRequest}: the replies of the Redis protocol (RESP2) as JSON. No reply is left out,
+ * because its command may have removed what it returns. The limit for replies stops commands before they run.
+ */
 final class RedisAnswer {
 
-    /** How long the replies may be together. The longest reply alone has 64 MiB. */
-    private static final int MAX_REPLY_BYTES = 16 << 20;
-    /** What a control character takes in JSON, and how much longer all of them may make the replies. */
-    private static final int ESCAPED_BYTES = 6;
-    private static final long MAX_GROWTH_BYTES = Runtime.getRuntime().maxMemory() / 16;
-    /** What JSON adds to them, roughly. */
+    /** What JSON adds to the replies, roughly. */
     private static final int OVERHEAD_BYTES = 64;
 
     private static final byte[] OK = {'O', 'K'};
-    private static final String LEFT_OUT = "ERR the command ran, but its reply is left out: all replies to a request may have 16 MiB together; read less at once";
     private static final String MISSING = "ERR there is no reply: those before it have more than 16 MiB, the client closed its side of the connection, or the node is"
             + " stopping";
 
@@ -37,8 +33,6 @@ final class RedisAnswer {
     private final RespParser parser;
     private final boolean isBase64;
     private final boolean isLong;
-    private long takenBytes;
-    private long grownBytes;
     private int status = 200;
     private final ResponseBody json;
 
@@ -48,7 +42,7 @@ final class RedisAnswer {
         this.parser = new RespParser(new ByteBufInputStream(replies), Integer.MAX_VALUE);
         this.json = new ResponseBody(replies.readableBytes() + (long) OVERHEAD_BYTES);
         this.isBase64 = isBase64;
-        this.isLong = replies.readableBytes() > MAX_REPLY_BYTES / ESCAPED_BYTES;
+        this.isLong = replies.readableBytes() > ResponseBody.PART_BYTES;
     }
 
     /** @param isBase64 whether texts are encoded, so that all bytes arrive as they are */
@@ -141,41 +135,11 @@ final class RedisAnswer {
         if (!replies.isReadable()) {
             return MISSING;
         }
-        if (isLong && isTooLong()) {
-            return LEFT_OUT;
-        }
         if (replies.getByte(replies.readerIndex()) != '-') {
             return null;
         }
         parser.next();
         return parser.text();
-    }
-
-    private boolean isTooLong() throws IOException {
-        int from = replies.readerIndex();
-        parser.skipNext();
-        int length = replies.readerIndex() - from;
-        if (takenBytes + length > MAX_REPLY_BYTES) {
-            return true;
-        }
-        long growth = isBase64 ? 0 : growth(from, length);
-        if (grownBytes + growth > MAX_GROWTH_BYTES) {
-            return true;
-        }
-        grownBytes += growth;
-        takenBytes += length;
-        replies.readerIndex(from);
-        return false;
-    }
-
-    /** How many more bytes than these JSON can need. Line ends are not counted, because the protocol has more of them than the texts. */
-    private long growth(int from, int length) {
-        long[] growth = {0};
-        replies.forEachByte(from, length, next -> {
-            growth[0] += next >= 0 && next < ' ' && next != '\r' && next != '\n' && next != '\t' ? ESCAPED_BYTES - 1 : 0;
-            return true;
-        });
-        return growth[0];
     }
 
     /** @param isPart whether the value stands in an array, where clients decode all texts */
@@ -192,8 +156,10 @@ final class RedisAnswer {
         switch (kind) {
             case '+', '-', '$' -> {
                 byte[] bytes = parser.content();
-                if (!json.prefersCopy(bytes.length) && (isBase64 || Utf8.isValid(bytes, 0, bytes.length))) {
-                    json.addString(out, Unpooled.wrappedBuffer(bytes), !isBase64);
+                if (isLong && !isBase64) {
+                    json.addText(out, bytes);
+                } else if (isBase64 && !json.prefersCopy(bytes.length)) {
+                    json.addString(out, Unpooled.wrappedBuffer(bytes), false);
                 } else if (isBase64 && (isPart || kind == '$' || !Arrays.equals(bytes, OK))) {
                     out.writeBinary(bytes);
                 } else {

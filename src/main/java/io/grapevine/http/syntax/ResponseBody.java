@@ -7,6 +7,10 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Base64;
@@ -29,8 +33,15 @@ public final class ResponseBody extends OutputStream {
     /** For each byte, what stands for it in a JSON string; null for the byte itself. */
     private static final byte[][] ESCAPES = escapes();
 
+    /** The same without the quotation mark and the backslash. */
+    private static final byte[][] CONTROL_ESCAPES = controlEscapes();
+    /** No valid UTF-8 has this byte. It stands for the replacement character, which takes three. */
+    private static final byte MALFORMED = (byte) 0xff;
+
     private enum Encoding {
         NONE,
+        /** JSON whose strings still have their control characters. */
+        CONTROLS,
         ESCAPED,
         BASE64
     }
@@ -43,6 +54,9 @@ public final class ResponseBody extends OutputStream {
 
     private int start;
     private int end;
+    /** How much longer those bytes get when their control characters are escaped. */
+    private int growthBytes;
+
     private long segmentsLength;
     private long heldBytes;
 
@@ -58,7 +72,7 @@ public final class ResponseBody extends OutputStream {
 
     /** The number of bytes that a client receives. */
     public long length() {
-        return segmentsLength + end - start;
+        return segmentsLength + end - start + growthBytes;
     }
 
     /** What it keeps in memory until it is sent. */
@@ -101,14 +115,14 @@ public final class ResponseBody extends OutputStream {
     /** Writes the first bytes of a text in UTF-8 as a JSON string. */
     public void writeString(byte[] text, int count) {
         write('"');
-        writeEscaped(text, count);
+        writeEscaped(text, count, ESCAPES);
         write('"');
     }
 
-    private void writeEscaped(byte[] text, int count) {
+    private void writeEscaped(byte[] text, int count, byte[][] escapes) {
         int from = 0;
         for (int i = 0; i < count; i++) {
-            byte[] escape = ESCAPES[text[i] & 0xff];
+            byte[] escape = escapes[text[i] & 0xff];
             if (escape != null) {
                 write(text, from, i - from);
                 write(escape);
@@ -127,7 +141,9 @@ public final class ResponseBody extends OutputStream {
 
     private void seal() {
         if (end > start) {
-            append(Unpooled.wrappedBuffer(chunk, start, end - start), Encoding.NONE, end - start);
+            Encoding encoding = growthBytes == 0 ? Encoding.NONE : Encoding.CONTROLS;
+            append(Unpooled.wrappedBuffer(chunk, start, end - start), encoding, end - start + growthBytes);
+            growthBytes = 0;
             start = end;
         }
     }
@@ -163,6 +179,51 @@ public final class ResponseBody extends OutputStream {
         json.writeRawValue("");
         json.flush();
         addString(value, isText);
+    }
+
+    /**
+     * Adds any bytes as the next string of a generator that writes to this body, without line breaks. Malformed UTF-8
+     * becomes U+FFFD. However short the strings are, they take at most twice their length in memory.
+     *
+     * @param text it is overwritten
+     */
+    public void addText(JsonGenerator json, byte[] text) throws IOException {
+        int count = Utf8.isValid(text, 0, text.length) ? text.length : markMalformed(text);
+        json.writeRawValue("");
+        json.flush();
+        if (count >= MIN_DEFERRED_BYTES) {
+            addString(Unpooled.wrappedBuffer(text, 0, count), true);
+            return;
+        }
+        write('"');
+        for (int i = 0; i < count; i++) {
+            if (text[i] == '"' || text[i] == '\\') {
+                write('\\');
+            }
+            write(text[i]);
+            byte[] escape = CONTROL_ESCAPES[text[i] & 0xff];
+            growthBytes += escape == null ? 0 : escape.length - 1;
+        }
+        write('"');
+    }
+
+    /** Replaces each malformed sequence with {@link #MALFORMED}, in place. Returns the new length. */
+    private static int markMalformed(byte[] text) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer in = ByteBuffer.wrap(text);
+        CharBuffer ignored = CharBuffer.allocate(MIN_DEFERRED_BYTES);
+        int count = 0;
+        while (in.hasRemaining()) {
+            int from = in.position();
+            CoderResult result = decoder.decode(in, ignored.clear(), true);
+            System.arraycopy(text, from, text, count, in.position() - from);
+            count += in.position() - from;
+            if (result.isError()) {
+                in.position(in.position() + result.length());
+                text[count++] = MALFORMED;
+            }
+        }
+        return count;
     }
 
     private void append(ByteBuf bytes, Encoding encoding, long length) {
@@ -202,7 +263,11 @@ public final class ResponseBody extends OutputStream {
                 case BASE64 -> part.write(Base64.getEncoder().encode(readPiece(bytes)));
                 case ESCAPED -> {
                     byte[] piece = readPiece(bytes);
-                    part.writeEscaped(piece, piece.length);
+                    part.writeEscaped(piece, piece.length, ESCAPES);
+                }
+                case CONTROLS -> {
+                    byte[] piece = readPiece(bytes);
+                    part.writeEscaped(piece, piece.length, CONTROL_ESCAPES);
                 }
             }
             if (!bytes.isReadable()) {
@@ -228,6 +293,14 @@ public final class ResponseBody extends OutputStream {
             byte[] escaped = JsonText.escaped(String.valueOf(ascii));
             escapes[ascii] = escaped.length > 1 ? escaped : null;
         }
+        escapes[MALFORMED & 0xff] = "\ufffd".getBytes(StandardCharsets.UTF_8);
+        return escapes;
+    }
+
+    private static byte[][] controlEscapes() {
+        byte[][] escapes = escapes();
+        escapes['"'] = null;
+        escapes['\\'] = null;
         return escapes;
     }
 }

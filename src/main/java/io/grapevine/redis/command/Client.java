@@ -7,6 +7,7 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.strong.StrongService;
 import java.net.InetSocketAddress;
@@ -440,6 +441,11 @@ public final class Client {
 
     public boolean isOverHttp() {
         return isOverHttp;
+    }
+
+    /** Once the replies of its transaction have more bytes, no further command runs that returns values. */
+    public int maxRepliesBytes() {
+        return isOverHttp ? Math.min(Reply.MAX_BYTES, Reply.MAX_HTTP_BYTES) : Reply.MAX_BYTES;
     }
 
     /** @param millis how long a command wants to wait; 0 for ever */

@@ -312,8 +312,9 @@ public final class Gate {
     /** Runs a command of a transaction. Its reply is an element of that of EXEC. */
     public void runQueued(Client client, Transaction.QueuedCommand queued) {
         Command command = queued.command();
-        if (reply.size() > Reply.MAX_BYTES && (command.access() == Access.READ || command.writesAndReturnsValues() || command.runsScript())) {
-            refuse(client, "ERR the replies of the transaction have more than " + Reply.MAX_BYTES + " bytes already; read fewer values in one");
+        int maxBytes = client.maxRepliesBytes();
+        if (reply.size() > maxBytes && (command.access() == Access.READ || command.writesAndReturnsValues() || command.runsScript())) {
+            refuse(client, "ERR the replies of the transaction have more than " + maxBytes + " bytes already; read fewer values in one");
             return;
         }
         boolean isMoved = queued.request().database() != client.database();

@@ -23,6 +23,8 @@ public final class Reply {
 
     /** How long one reply may be, if it has several values: 64 MiB, or less if the JVM has little memory. */
     public static final int MAX_BYTES = (int) Math.min(64 << 20, Math.min(Runtime.getRuntime().maxMemory() / 3, PlatformDependent.maxDirectMemory() / 2));
+    /** Once the replies to an HTTP request have more bytes, no further command runs. */
+    public static final int MAX_HTTP_BYTES = 16 << 20;
     /** The longest value to copy. */
     private static final int MAX_COPIED_BYTES = 8_192;
     private static final int USUAL_BYTES = 65_536;

@@ -122,8 +122,9 @@ public final class TransactionCommands {
             if (time.refuses(queued.command())) {
                 gate.refuse(client, "ERR the slow commands of the transaction take too long, so this one did not run; allowed: "
                         + TransactionTime.MAX_SLOW_MILLIS + " ms of processor time");
-            } else if (reply.size() > Reply.MAX_BYTES && withLongReplies.contains(queued.command().name())) {
-                gate.refuse(client, "ERR the replies of the transaction have more than " + Reply.MAX_BYTES + " bytes already; read fewer values in one");
+            } else if (reply.size() > client.maxRepliesBytes() && withLongReplies.contains(queued.command().name())) {
+                gate.refuse(client, "ERR the replies of the transaction have more than " + client.maxRepliesBytes()
+                        + " bytes already; read fewer values in one");
             } else {
                 long before = reply.size();
                 gate.runQueued(client, queued);
