@@ -105,9 +105,11 @@ public final class AtomicTable {
     /**
      * Whether the operation has to wait because locks are {@linkplain #isOnHold on hold}. The lock that a restore takes
      * is exempt: it protects nothing, and operators often restore keys right after they have started a new generation.
+     * A renewal waits, too: a write that was lost may have given its lock to another holder.
      */
     public boolean defers(Now now, Operation operation) {
-        return operation instanceof Operation.Acquire && isOnHold(now) && !operation.key().equals(TOKEN_PROBE);
+        boolean beginsLease = operation instanceof Operation.Acquire || operation instanceof Operation.Renew;
+        return beginsLease && isOnHold(now) && !operation.key().equals(TOKEN_PROBE);
     }
 
     public long holdLeftNanos(Now now) {

@@ -166,6 +166,23 @@ final class AtomicScenario {
     }
 
     @Test
+    void aNewGenerationDoesNotRenewALockThatHasAnotherHolder() {
+        simulate(3, true, run -> {
+            start(run);
+            LockEntry old = Objects.requireNonNull(run.atomicClients.call(node(run, 3), acquire(2_000)).lock());
+            run.faults.partition(List.of(node(run, 3).machine()), EnumSet.allOf(Protocol.class), 5 * SECOND);
+            run.simulator.run(4 * SECOND);
+            assertThat(status(run, 1, acquire(25_000))).isEqualTo(Status.DONE);
+            List.of(node(run, 1), node(run, 2)).forEach(run.faults::kill);
+            run.faults.heal();
+            run.awaitReady();
+            assertThat(status(run, 3, new Renew(LOCK, old.token(), 2_000))).isEqualTo(Status.UNAVAILABLE);
+            run.atomicJudge.awaitGrant(LOCK);
+            run.atomicJudge.checkLocks();
+        });
+    }
+
+    @Test
     void aLeaderThatIsCutOffAnswersNoOutdatedRead() {
         simulate(3, true, run -> {
             start(run);
