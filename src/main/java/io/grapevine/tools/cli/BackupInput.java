@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -26,7 +27,11 @@ final class BackupInput implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 256 << 10;
     private static final String SHARED_MEMORY = "/dev/shm";
-    private static final String ELSEWHERE = "set TMPDIR to a directory with more room, or run this command where the file is, for example through 'kubectl port-forward'";
+    private static final String ELSEWHERE =
+            "run this command where the file is, or in a pod of its own (BACKUP.md, \"On Kubernetes\")";
+    private static final String MORE_ROOM = "set TMPDIR to a directory with more room, or " + ELSEWHERE;
+    /** Input that is silent for so long comes from a terminal, or from a sender that has stopped. */
+    private static final long SILENCE_MILLIS = 3_000;
 
     /** The command stops when less memory is free. */
     private static final long RESERVE_BYTES = 8 << 20;
@@ -81,7 +86,27 @@ final class BackupInput implements AutoCloseable {
                 throw e;
             }
         }
-        throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but none of " + directories + " is writable; " + ELSEWHERE);
+        throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but none of " + directories + " is writable; " + MORE_ROOM);
+    }
+
+    /** Reads and drops the rest of the input, until it ends or falls silent. */
+    static void discard(InputStream in) throws InterruptedException {
+        AtomicBoolean hasRead = new AtomicBoolean();
+        Thread reader = new Thread(() -> {
+            byte[] buffer = new byte[BUFFER_BYTES];
+            try {
+                while (in.read(buffer) >= 0) {
+                    hasRead.set(true);
+                }
+            } catch (IOException e) {
+                // The sender has gone.
+            }
+        }, "grapevine-discard");
+        reader.setDaemon(true);
+        reader.start();
+        do {
+            reader.join(SILENCE_MILLIS);
+        } while (hasRead.getAndSet(false) && reader.isAlive());
     }
 
     private void fill(InputStream in, String directory, long maxBytes) throws IOException {
@@ -90,7 +115,7 @@ final class BackupInput implements AutoCloseable {
         for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
             if (channel.position() + count > maxBytes) {
                 throw new CommandFailure(ExitStatus.FAILED, "the backup has to be stored while it is checked, but it is larger than the " + Units.bytes(maxBytes)
-                        + " that it may take in " + directory + ". Nothing was changed; " + ELSEWHERE);
+                        + " that it may take in " + directory + ". Nothing was changed; " + MORE_ROOM);
             }
             long growthBytes = isInMemory ? Math.min(channel.position(), MAX_GROWTH_BYTES) : 0;
             checkMemory(count, RESERVE_BYTES + growthBytes, ". Nothing was changed");
@@ -106,8 +131,8 @@ final class BackupInput implements AutoCloseable {
         uncheckedBytes = 0;
         if (freeMemoryBytes.getAsLong() < reserveBytes) {
             throw new CommandFailure(ExitStatus.FAILED, "the backup does not fit into the memory limit of this"
-                    + " container, of which less than " + Units.bytes(reserveBytes) + " is left; run this command where"
-                    + " the file is, for example through 'kubectl port-forward'" + outcome);
+                    + " container, of which less than " + Units.bytes(reserveBytes) + " is left; " + ELSEWHERE
+                    + outcome);
         }
     }
 

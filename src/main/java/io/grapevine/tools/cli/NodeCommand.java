@@ -34,9 +34,13 @@ abstract class NodeCommand implements Callable<Integer> {
                 flushQuietly();
                 say(e.text());
             }
+            afterFailure();
         }
         return status;
     }
+
+    /** Runs when the command has failed, and has said why. */
+    void afterFailure() throws InterruptedException {}
 
     private void flushQuietly() {
         try {

@@ -53,6 +53,14 @@ final class RestoreCommand extends NodeCommand {
         super(context);
     }
 
+    /** {@code kubectl exec -i} hangs if the command ends before it has read its input. */
+    @Override
+    void afterFailure() throws InterruptedException {
+        if (file.toString().equals("-")) {
+            BackupInput.discard(context().in());
+        }
+    }
+
     @Override
     int run(ClusterClient client) {
         if (prefixes.contains("")) {

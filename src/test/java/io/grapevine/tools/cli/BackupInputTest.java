@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 final class BackupInputTest {
 
@@ -19,8 +23,21 @@ final class BackupInputTest {
 
         // Each copied byte takes one of 28 free MiB.
         assertThatThrownBy(() -> BackupInput.copy(in, Map.of(), () -> in.available() - 2L * MIB))
-                .hasMessageContainingAll("memory limit", "kubectl port-forward", "Nothing was changed");
+                .hasMessageContainingAll("memory limit", "a pod of its own", "Nothing was changed");
         assertThat(in.available()).isBetween(8 * MIB, 26 * MIB);
+    }
+
+    @Test
+    void aRefusedRestoreReadsAllOfItsInput() {
+        ByteArrayInputStream in = new ByteArrayInputStream(new byte[3 * MIB]);
+        StringWriter errors = new StringWriter();
+        CommandContext context =
+                new CommandContext(Map.of(), in, OutputStream.nullOutputStream(), false, new PrintWriter(errors));
+
+        assertThat(new CommandLine(new RestoreCommand(context)).execute("-", "--database=-1"))
+                .isEqualTo(ExitStatus.USAGE);
+        assertThat(errors.toString()).contains("--database is -1");
+        assertThat(in.available()).isZero();
     }
 
     @Test

@@ -323,19 +323,22 @@ final class RestoreTest {
     @Test
     void theCommandsOfTheKubernetesManualBringBackAPrefix() throws IOException {
         String section = Files.readString(Path.of("docs/BACKUP.md")).split("## On Kubernetes")[1].split("\n#")[0];
-        List<MatchResult> commands = Pattern.compile("(?m)^kubectl exec (-i )?grapevine-(\\d) -- grapevine ([^<>\n]+)([<>]?).*").matcher(section).results().toList();
+        List<MatchResult> commands = Pattern.compile(
+                "(?m)^kubectl exec (-i )?(?:grapevine-(\\d)|restore) -- grapevine ([^<>\n]+)([<>]?).*")
+                .matcher(section.replace(" --url http://grapevine:8080", "")).results().toList();
         try (Cluster cluster = Cluster.of(3, config -> config)) {
             byte[] file = NOTHING;
             StringBuilder printed = new StringBuilder();
             for (MatchResult command : commands) {
                 boolean hasInput = command.group(1) != null && command.group(4).equals("<");
-                Run run = run(cluster.node(Integer.parseInt(command.group(2))), hasInput ? file : NOTHING, command.group(3).split(" "));
+                int pod = command.group(2) == null ? 0 : Integer.parseInt(command.group(2));
+                Run run = run(cluster.node(pod), hasInput ? file : NOTHING, command.group(3).split(" "));
                 assertThat(run.toString()).as(command.group()).startsWith("0 ");
                 file = command.group(4).equals(">") ? run.output : file;
                 printed.append(run.text);
                 cluster.awaitEqual();
             }
-            assertThat(printed).containsSubsequence("is intact", "removed 2 keys", "Restored 2 keys.", "orders:1", "orders:2", "tea");
+            assertThat(printed).containsSubsequence("removed 2 keys", "is intact", "Restored 2 keys.", "orders:1", "orders:2", "tea");
         }
     }
 
