@@ -29,6 +29,8 @@ final class CommandGrowthLaws {
     private static final int TOLERANCE = 4;
     /** The cheapest run counts. */
     private static final int RUNS = 12;
+    /** Runs on large values that other processes have disturbed do not count, up to this many runs in all. */
+    private static final int MAX_RUNS = 240;
     private static final int LINEAR_RUNS = 3;
     /** How {@code COMMAND} begins to describe a command or a subcommand: with its name and its arity. */
     private static final Pattern DESCRIPTION = Pattern.compile("\\[\"([^\"]+)\", :-?\\d+, \\[");
@@ -91,8 +93,9 @@ final class CommandGrowthLaws {
         boolean isKnown = KNOWN_LINEAR.matcher(one.command()).lookingAt() || !strong && KNOWN_LINEAR_IF_MERGED.matcher(one.command()).lookingAt();
         Cost allowed = small.times(TOLERANCE * (one.isLinear() || isKnown ? LARGE / SMALL : 1));
         Cost large = client.measure(one, false);
-        for (int run = 1; run < RUNS && large.exceeds(allowed); run++) {
-            large = large.min(client.measure(one, run % 3 == 2));
+        for (int run = 1, counted = 1; counted < RUNS && run < MAX_RUNS && large.exceeds(allowed); run++) {
+            large = large.min(client.measure(one, run % 3 == 2 && run < RUNS));
+            counted += client.wasDisturbed() ? 0 : 1;
         }
         if (large.exceeds(allowed) || isKnown || !ONLY.isEmpty()) {
             System.out.printf(Locale.ROOT, "%-7s %-6s %-50s %s -> %s%n", large.exceeds(allowed) ? "GROWS" : isKnown ? "known" : "", strong ? "strong" : "merged",

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.grapevine.testkit.CpuTime;
 import io.grapevine.testkit.Patience;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -31,6 +32,7 @@ final class GrowthClient implements AutoCloseable {
     private RespClient client;
     private String lastString = "";
     private int runCount;
+    private boolean wasDisturbed;
 
     /** What all threads but the caller's have used: CPU time, and the memory that they have allocated. */
     record Cost(long nanos, long bytes) {
@@ -100,10 +102,14 @@ final class GrowthClient implements AutoCloseable {
                 if (awaitsQuiet) {
                     awaitQuiet(threads);
                 }
+                long startNanos = System.nanoTime();
+                long ownNanos = CpuTime.now();
                 long[] nanos = THREADS.getThreadCpuTime(threads);
                 long[] bytes = THREADS.getThreadAllocatedBytes(threads);
                 String reply = client.send(command).reply();
                 cost = new Cost(growth(nanos, THREADS.getThreadCpuTime(threads)), growth(bytes, THREADS.getThreadAllocatedBytes(threads)));
+                long busyNanos = cost.nanos() + CpuTime.now() - ownNanos;
+                wasDisturbed = System.nanoTime() - startNanos > 2 * busyNanos;
                 onReply(step, reply, measured.isError());
             } else if (step.equals("reconnect")) {
                 client.close();
@@ -116,6 +122,14 @@ final class GrowthClient implements AutoCloseable {
             }
         }
         return cost;
+    }
+
+    /**
+     * Whether the last measured step has mostly waited for a processor. Its cost then includes caches that other
+     * processes have emptied, and what the node's timers did meanwhile.
+     */
+    boolean wasDisturbed() {
+        return wasDisturbed;
     }
 
     /** A thread that has ended reports -1. */
