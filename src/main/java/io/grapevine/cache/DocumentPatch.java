@@ -72,6 +72,8 @@ public final class DocumentPatch {
                 }
             } catch (PatchStep.ConflictException e) {
                 throw PatchException.conflict(Objects.requireNonNull(e.getMessage()));
+            } catch (PatchStep.TooLargeException e) {
+                throw PatchException.tooLarge(Objects.requireNonNull(e.getMessage()));
             }
             return changed;
         });

@@ -157,23 +157,37 @@ public final class PatchStep {
         }
     }
 
+    /** The patch needs more memory than the heap allows. */
+    public static final class TooLargeException extends RuntimeException {
+
+        private static final long serialVersionUID = 1L;
+
+        private TooLargeException(String message) {
+            super(message);
+        }
+    }
+
     /** Limits what the operations of one patch copy: without it, a short patch could double a document many times. */
     public static final class Budget {
 
         private static final long MAX_BYTES = 16 << 20;
 
-        private final long maxBytes;
+        private final long roomBytes;
         private long bytes;
 
         /** @param roomBytes what the heap allows */
         public Budget(long roomBytes) {
-            maxBytes = Math.min(MAX_BYTES, roomBytes);
+            this.roomBytes = roomBytes;
         }
 
         private Json copy(PatchStep step, DocumentNode node) {
             bytes += node.weightBytes();
-            if (bytes > maxBytes) {
-                throw step.refused("the patch copies and compares more than " + (maxBytes >> 20) + " MiB");
+            if (bytes > MAX_BYTES) {
+                // A conflict, because released nodes answer 409 at this limit.
+                throw step.refused("the patch copies and compares more than " + (MAX_BYTES >> 20) + " MiB");
+            } else if (bytes > roomBytes) {
+                throw new TooLargeException("the patch copies and compares more than " + (roomBytes >> 20)
+                        + " MiB, which is what the node's memory allows");
             }
             return node.value();
         }
