@@ -1,5 +1,6 @@
 package io.grapevine.base;
 
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,13 @@ public interface LargeValue {
 
     /** As {@link #encode}, in one array that begins with other bytes. */
     byte[] encodeAfter(byte[] head);
+
+    /**
+     * As {@link #encode}, without memory for the whole value.
+     *
+     * @param pieces gets an array, which it must not keep, and how many bytes at its start are the next piece
+     */
+    void encodeInPieces(ObjIntConsumer<byte[]> pieces);
 
     /** How many parts the value has. */
     int partCount();

@@ -14,7 +14,7 @@ public final class SmallHeap {
     /** Eviction leaves gaps in the pages of the entries. A large heap has room for more of them anyway. */
     private static final long MAX_GAP_BYTES = 10L << 20;
 
-    private static final long MIN_REQUEST_BYTES = 4L << 20;
+    private static final long MIN_FREE_BYTES = 12L << 20;
 
     /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
     public static final int MAX_JSON_VALUES =
@@ -38,13 +38,18 @@ public final class SmallHeap {
     }
 
     /**
-     * The most data that one request may bring or build. It is on the heap up to three times while it is converted.
+     * The heap that one request may take.
      *
      * @param usedBytes what the entries take
      */
-    public static long requestBytes(long usedBytes) {
+    public static long freeBytes(long usedBytes) {
         long gapBytes = Math.min(usedBytes / 4, MAX_GAP_BYTES);
-        return Math.max(MIN_REQUEST_BYTES, (HEAP_BYTES - NODE_BYTES - usedBytes - gapBytes) / 3);
+        return Math.max(MIN_FREE_BYTES, HEAP_BYTES - NODE_BYTES - usedBytes - gapBytes);
+    }
+
+    /** The most data that one request may bring or build. It is on the heap up to three times while it is converted. */
+    public static long requestBytes(long usedBytes) {
+        return freeBytes(usedBytes) / 3;
     }
 
     /**

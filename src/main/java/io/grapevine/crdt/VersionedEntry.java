@@ -34,6 +34,8 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
     private Object content;
     /** What {@link #wholeBlock} has returned for a large value. */
     private byte @Nullable [] whole;
+    /** What {@link #encodedLength} has returned. */
+    private int encodedLength;
     /** What {@link #keyHash} has returned. */
     private long keyHash;
     private @Nullable VersionContext context;
@@ -183,6 +185,17 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
             whole = known;
         }
         return known;
+    }
+
+    /** The length of {@link #wholeBlock}. For a large value, the first call takes as long, but needs no memory. */
+    public int encodedLength() {
+        LargeValue large = largeValue();
+        if (large != null && encodedLength == 0) {
+            int[] length = {blockLength()};
+            large.encodeInPieces((piece, count) -> length[0] = Math.addExact(length[0], count));
+            encodedLength = length[0];
+        }
+        return large == null ? blockLength() : encodedLength;
     }
 
     /** Dot and timestamp. Keys and values must not get into logs. */

@@ -316,9 +316,13 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         input("a new stream", (n, now) -> n.onStreamAccepted(now, stream, from));
     }
 
-    @Override
     public Frame decode(byte[] body) {
-        return node.frames().decode(clock.now(), body, dot -> call((n, now) -> n.replication().recentEntry(dot)));
+        return decode(Frame.of(body));
+    }
+
+    @Override
+    public Frame decode(Frame frame) {
+        return node.frames().decode(clock.now(), frame, dot -> call((n, now) -> n.replication().recentEntry(dot)));
     }
 
     @Override

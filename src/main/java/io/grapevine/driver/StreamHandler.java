@@ -21,7 +21,7 @@ public interface StreamHandler {
     void onStreamAccepted(long stream, Address from);
 
     /** Does the longest part of handling a frame, while the node goes on with all else. Takes long. For the thread on which slow bodies are made, too. */
-    Frame decode(byte[] body);
+    Frame decode(Frame frame);
 
     /**
      * @param epoch the epoch in which the stream was opened

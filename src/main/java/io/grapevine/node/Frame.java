@@ -8,7 +8,7 @@ public final class Frame {
 
     private static final byte[] NO_BYTES = {};
 
-    private final byte[] body;
+    private byte[] body;
     private final @Nullable Envelope envelope;
 
     private Frame(byte[] body, @Nullable Envelope envelope) {
@@ -28,6 +28,11 @@ public final class Frame {
     /** The bytes; none if they were decoded. */
     public byte[] body() {
         return body;
+    }
+
+    /** Frees the bytes, which were copied. A node refuses what is left as malformed. */
+    void discardBody() {
+        body = NO_BYTES;
     }
 
     @Nullable Envelope envelope() {

@@ -57,7 +57,8 @@ public final class FrameCodec {
         return bytes(message) >= COMPRESSED_BYTES;
     }
 
-    private static long bytes(NodeMessage message) {
+    /** About the length of the frame of a message, if it is long. */
+    static long bytes(NodeMessage message) {
         long bytes = 0;
         for (VersionedEntry version : versions(message)) {
             bytes += version.wholeBytes();
@@ -79,8 +80,13 @@ public final class FrameCodec {
 
     /** Returns what {@link Node#onFrame(Now, long, Frame)} takes. Leaves it to that method to refuse a damaged frame. */
     public Frame decode(Now now, byte[] body, RecentEntries entries) {
+        return decode(now, Frame.of(body), entries);
+    }
+
+    /** The same, and takes the bytes out of the frame. Each step frees its input, so a value is on the heap twice. */
+    public Frame decode(Now now, Frame frame, RecentEntries entries) {
         try {
-            Envelope envelope = codec.decodeFrame(body, map.hlc().last());
+            Envelope envelope = codec.decodeFrame(frame::body, map.hlc().last(), frame::discardBody);
             for (NodeMessage message : envelope.messages()) {
                 for (VersionedEntry version : versions(message)) {
                     map.typed().readAhead(now, version);
@@ -94,7 +100,7 @@ public final class FrameCodec {
             }
             return Frame.of(envelope);
         } catch (MalformedDatagramException e) {
-            return Frame.of(body);
+            return frame;
         }
     }
 

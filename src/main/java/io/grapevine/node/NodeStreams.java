@@ -92,7 +92,8 @@ final class NodeStreams {
         boolean compressed = far.contains(stream) && FrameCodec.isCompressible(message);
         if (compressed || FrameCodec.isLong(message)) {
             long number = codec.nextNumber();
-            commands.add(new StreamCommand.Send(stream, () -> frames.encode(envelope, number, compressed)));
+            commands.add(new StreamCommand.Send(
+                    stream, FrameCodec.bytes(message), () -> frames.encode(envelope, number, compressed)));
         } else {
             commands.add(new StreamCommand.Send(stream, codec.encode(envelope)));
         }

@@ -16,18 +16,21 @@ public sealed interface StreamCommand {
     /** Send one frame. */
     final class Send implements StreamCommand {
         private final long stream;
+        private final long expectedBytes;
         /** Null once there is a body. */
         private @Nullable Supplier<byte[]> encoder;
         private byte[] body;
 
         Send(long stream, byte[] body) {
             this.stream = stream;
+            this.expectedBytes = body.length;
             this.body = body;
         }
 
         /** @param encoder makes the body, which takes some time */
-        Send(long stream, Supplier<byte[]> encoder) {
+        Send(long stream, long expectedBytes, Supplier<byte[]> encoder) {
             this.stream = stream;
+            this.expectedBytes = expectedBytes;
             this.encoder = encoder;
             this.body = new byte[0];
         }
@@ -40,6 +43,11 @@ public sealed interface StreamCommand {
         /** Whether the first call of {@link #body} takes long. It may be made on the thread on which {@link FrameCodec} is used, and does not need the node. */
         public boolean isSlow() {
             return encoder != null;
+        }
+
+        /** About how much memory the body will take. */
+        public long expectedBytes() {
+            return expectedBytes;
         }
 
         public byte[] body() {

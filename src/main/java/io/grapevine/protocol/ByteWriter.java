@@ -1,7 +1,9 @@
 package io.grapevine.protocol;
 
 import io.grapevine.base.ChunkedBytes;
+import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -200,6 +202,15 @@ final class ByteWriter {
         int length = ChunkedBytes.length(source);
         if (advance(length)) {
             ChunkedBytes.copy(source, 0, bytes, at, length);
+        }
+    }
+
+    /** Encodes a value that has so many bytes, if they fit. */
+    void largeValue(LargeValue value, int length) {
+        int at = position;
+        if (advance(length)) {
+            ByteBuffer target = ByteBuffer.wrap(bytes, at, length);
+            value.encodeInPieces((piece, count) -> target.put(piece, 0, count));
         }
     }
 

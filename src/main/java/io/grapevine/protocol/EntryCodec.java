@@ -2,6 +2,7 @@ package io.grapevine.protocol;
 
 import com.google.common.base.Utf8;
 import io.grapevine.base.ChunkedBytes;
+import io.grapevine.base.LargeValue;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
@@ -41,6 +42,9 @@ final class EntryCodec {
     /** Added to the length of a block: the time of the entry's last touch follows. */
     private static final int TOUCHED = 1 << 28;
 
+    /** A larger value is encoded twice, to measure it and into its frame, so that it is on the heap only once. */
+    private static final int MAX_COPIED_BYTES = 1 << 20;
+
     private EntryCodec() {}
 
     static void write(ByteWriter out, VersionedEntry version) {
@@ -48,11 +52,24 @@ final class EntryCodec {
         DotsCodec.write(out, version.dot());
         out.clock(version.timestamp());
         writeLeft(out, version.leftNanos());
-        Object block = version.largeValue() == null ? version.storedBlock() : version.wholeBlock();
+        LargeValue large = version.largeValue();
+        if (large != null && large.weightBytes() > MAX_COPIED_BYTES) {
+            writeInPlace(out, version, large);
+            return;
+        }
+        Object block = large == null ? version.storedBlock() : version.wholeBlock();
         int length = ChunkedBytes.length(block);
         writeLength(out, length, version.touch());
         out.countMemory(DecodeMemoryLimit.bytes(length));
         out.storedBytes(block);
+    }
+
+    private static void writeInPlace(ByteWriter out, VersionedEntry version, LargeValue large) {
+        int length = version.encodedLength();
+        writeLength(out, length, version.touch());
+        out.countMemory(DecodeMemoryLimit.bytes(length));
+        out.storedBytes(version.storedBlock());
+        out.largeValue(large, length - version.blockLength());
     }
 
     /** Writes a remaining ttl. */

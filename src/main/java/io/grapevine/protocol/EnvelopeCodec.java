@@ -11,6 +11,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -170,6 +171,20 @@ public final class EnvelopeCodec {
     /** As {@link #decode(byte[], long)}, for the body of a frame, whose messages may be compressed. */
     public Envelope decodeFrame(byte[] bytes, long receiverClock) throws MalformedDatagramException {
         return decode(bytes, receiverClock, true);
+    }
+
+    /**
+     * As {@link #decodeFrame(byte[], long)}, for a long frame.
+     *
+     * @param onOpened runs when the bytes are no longer needed, so that the caller can free them
+     */
+    public Envelope decodeFrame(Supplier<byte[]> body, long receiverClock, Runnable onOpened)
+            throws MalformedDatagramException {
+        int length = body.get().length;
+        int version = checkedVersion(body.get());
+        byte[] opened = open(body.get(), version);
+        onOpened.run();
+        return read(opened, length, version, receiverClock, true);
     }
 
     private Envelope decode(byte[] bytes, long receiverClock, boolean isFrame) throws MalformedDatagramException {

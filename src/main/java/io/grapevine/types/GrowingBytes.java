@@ -6,6 +6,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.function.ObjIntConsumer;
 
 /** A byte array that grows while numbers and texts are written to it. {@link ByteCursor} reads them. */
 sealed class GrowingBytes permits ValueWriter {
@@ -42,6 +43,12 @@ sealed class GrowingBytes permits ValueWriter {
     /** Copies all that was written to another array. */
     final void copyTo(byte[] to, int at) {
         System.arraycopy(bytes, 0, to, at, length);
+    }
+
+    /** Passes on what was written, and begins anew with the same array. */
+    final void flushTo(ObjIntConsumer<byte[]> pieces) {
+        pieces.accept(bytes, length);
+        length = 0;
     }
 
     final void u8(int value) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongBinaryOperator;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -393,6 +394,11 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
         ValueWriter out = new ValueWriter(fields.writers(), Math.toIntExact(mostBytes));
         out.raw(head, 0, head.length);
         return out.writeAll(type(), fields);
+    }
+
+    @Override
+    public final void encodeInPieces(ObjIntConsumer<byte[]> pieces) {
+        ValueWriter.writeInPieces(type(), fields, pieces);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.grapevine.base.Slice;
 import io.grapevine.types.Cell.Sum;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,7 @@ final class ValueWriter extends GrowingBytes {
     static final long COUNTER_MASK = (1L << COUNTER_BITS) - 1;
 
     private static final int USUAL_BYTES = 128;
+    private static final int PIECE_BYTES = 16 << 10;
     /** A text of more bytes is no integer of 64 bits. */
     static final int MAX_INTEGER_BYTES = 20;
 
@@ -93,15 +95,36 @@ final class ValueWriter extends GrowingBytes {
         begin(type, fields.size());
         fields.visit(0, fields.size(), this::field);
         byte[] bytes = bytes();
-        if (type == TypedValue.Type.HASH && new HashValue(fields).hasDeadlines()) {
+        if (hasDeadlines(type, fields)) {
             bytes[start] = HASH_WITH_DEADLINES;
         }
         return bytes;
     }
 
+    /** As {@link TypedValue#encodeInPieces}. */
+    static void writeInPieces(TypedValue.Type type, Fields fields, ObjIntConsumer<byte[]> pieces) {
+        ValueWriter out = new ValueWriter(fields.writers(), 2 * PIECE_BYTES);
+        out.begin(hasDeadlines(type, fields) ? HASH_WITH_DEADLINES : type.code(), fields.size());
+        fields.visit(0, fields.size(), field -> {
+            out.field(field);
+            if (out.length() >= PIECE_BYTES) {
+                out.flushTo(pieces);
+            }
+        });
+        out.flushTo(pieces);
+    }
+
+    private static boolean hasDeadlines(TypedValue.Type type, Fields fields) {
+        return type == TypedValue.Type.HASH && new HashValue(fields).hasDeadlines();
+    }
+
     /** Writes all that comes before the fields. */
     void begin(TypedValue.Type type, int fieldCount) {
-        u8(type.code());
+        begin(type.code(), fieldCount);
+    }
+
+    private void begin(int typeCode, int fieldCount) {
+        u8(typeCode);
         varint(writers.size());
         for (int i = 0; i < writers.size(); i++) {
             long since = writers.since(i);

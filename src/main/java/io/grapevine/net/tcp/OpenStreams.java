@@ -76,14 +76,17 @@ final class OpenStreams {
      */
     @Nullable Stream largestAboveLimit() {
         long heldBytes = 0;
+        long largestBytes = 0;
         Stream most = null;
         for (Stream stream : streams.values()) {
             int bytes = stream.reader().heldBytes();
             heldBytes += bytes + stream.waitingBytes();
+            largestBytes = Math.max(largestBytes, bytes + stream.waitingBytes());
             if (most == null || bytes > most.reader().heldBytes()) {
                 most = stream;
             }
         }
-        return heldBytes > limits.maxHeldBytes() ? most : null;
+        boolean isTooMuch = heldBytes > limits.maxHeldBytes() || heldBytes - largestBytes > limits.maxOtherHeldBytes();
+        return isTooMuch ? most : null;
     }
 }

@@ -3,6 +3,7 @@ package io.grapevine.net.tcp;
 import io.grapevine.node.StreamCommand;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.timeout.IdleStateHandler;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -34,7 +35,7 @@ final class Stream {
     private boolean paused;
     /** Commands that wait for an earlier one. */
     private final Queue<StreamCommand> commands = new ArrayDeque<>();
-    private boolean encoding;
+    private boolean sendingLong;
     private boolean ended;
     private @Nullable NetSocket socket;
     private boolean noticeDue;
@@ -80,13 +81,13 @@ final class Stream {
         return commands;
     }
 
-    /** Whether a frame is being encoded that leaves before all others. */
-    boolean isEncoding() {
-        return encoding;
+    /** Whether a long frame waits for memory, or is being encoded or written. It leaves before all others. */
+    boolean isSendingLong() {
+        return sendingLong;
     }
 
-    void setEncoding(boolean isEncoding) {
-        encoding = isEncoding;
+    void setSendingLong(boolean isSendingLong) {
+        sendingLong = isSendingLong;
     }
 
     void keep(byte[] frame) {
@@ -178,17 +179,21 @@ final class Stream {
         noticeDue = due;
     }
 
-    void send(byte[] body) {
+    /** Writes the bytes of a frame between two indexes. The future completes when the kernel has them. */
+    Future<Void> send(byte[] body, int from, int to) {
         NetSocket open = socket;
         if (closed || open == null) {
-            return;
+            return Future.failedFuture("the stream is not open");
         }
-        int first = Math.min(body.length, PIECE_BYTES);
-        open.write(Buffer.buffer(4 + first).appendInt(body.length).appendBytes(body, 0, first));
-        for (int at = first; at < body.length; at += PIECE_BYTES) {
-            int count = Math.min(body.length - at, PIECE_BYTES);
-            open.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body, at, count)));
+        int first = from == 0 ? Math.min(to, PIECE_BYTES) : 0;
+        Future<Void> written = from == 0
+                ? open.write(Buffer.buffer(4 + first).appendInt(body.length).appendBytes(body, 0, first))
+                : Future.succeededFuture();
+        for (int at = from + first; at < to; at += PIECE_BYTES) {
+            int count = Math.min(to - at, PIECE_BYTES);
+            written = open.write(BufferInternal.buffer(Unpooled.wrappedBuffer(body, at, count)));
         }
+        return written;
     }
 
     /** Closes the stream after everything queued was sent. If the peer does not read, the idle timeout closes it. */

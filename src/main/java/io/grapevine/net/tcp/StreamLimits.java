@@ -9,6 +9,8 @@ import java.time.Duration;
  * @param maxFirstFrameBytes the longest first body on an accepted connection, whose sender is not authenticated yet
  * @param maxHeldBytes the most memory for frames of all connections that are incomplete or wait to be decoded; above it, the
  *     connection with the longest incomplete one is closed
+ * @param maxOtherHeldBytes the same for all of those connections but the one that holds most
+ * @param maxSendingBytes the most memory for long frames that are being encoded or written; above it, they wait
  * @param maxAccepted the most accepted connections; above it, one that has sent no complete frame is closed, else the
  *     new one
  * @param maxAcceptedPerHost the most accepted connections from one address
@@ -21,6 +23,8 @@ record StreamLimits(
         int maxFrameBytes,
         int maxFirstFrameBytes,
         long maxHeldBytes,
+        long maxOtherHeldBytes,
+        long maxSendingBytes,
         int maxAccepted,
         int maxAcceptedPerHost,
         int maxOpened,
@@ -43,6 +47,9 @@ record StreamLimits(
                 Math.min(maxFrameBytes, FIRST_FRAME_BYTES),
                 // A frame of more than a third of the heap could not be decoded anyway.
                 Math.max(Math.min(maxFrameBytes, heapBytes / 3), heapBytes / 8),
+                // The largest collection takes an eighth of a small heap, which has room for one in each direction.
+                heapBytes / 12,
+                heapBytes / 5,
                 256,
                 64,
                 64,

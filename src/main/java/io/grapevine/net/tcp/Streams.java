@@ -41,7 +41,6 @@ public final class Streams implements StreamTransport {
 
     /** How often the node hears that a frame is still being decoded. */
     private static final long PROGRESS_MILLIS = 1_000;
-    private static final byte[] NO_BYTES = {};
 
     private final Vertx vertx;
     private final Context context;
@@ -52,6 +51,7 @@ public final class Streams implements StreamTransport {
     private final ConcurrentLinkedQueue<Runnable> commands = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private final OpenStreams streams;
+    private final LongFrames longFrames;
     private @Nullable StreamHandler input;
     private @Nullable BiConsumer<NetSocket, Buffer> otherProtocol;
     private long lastAccepted;
@@ -69,6 +69,7 @@ public final class Streams implements StreamTransport {
         this.context = context;
         this.limits = limits;
         this.streams = new OpenStreams(limits);
+        this.longFrames = new LongFrames(context, limits.maxSendingBytes());
         int idleMillis = (int) limits.idle().toMillis();
         this.server = vertx.createNetServer(
                 new NetServerOptions().setIdleTimeout(idleMillis).setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
@@ -154,42 +155,38 @@ public final class Streams implements StreamTransport {
         }
     }
 
-    /** Executes the commands for a stream in their order. While the body of a long frame is made on another thread, the others wait. */
+    /** Executes the commands for a stream in their order. While a long frame is on its way, the others wait. */
     private void executeNext(Stream stream) {
-        while (!stream.isClosed() && !stream.isEncoding() && !stream.commands().isEmpty()) {
+        while (!stream.isClosed() && !stream.isSendingLong() && !stream.commands().isEmpty()) {
             StreamCommand command = stream.commands().remove();
             if (command instanceof StreamCommand.Send send && send.isSlow()) {
-                stream.setEncoding(true);
-                // Many peers may ask for one large value at once. Those that have given up must not cost the others time.
-                context.executeBlocking(() -> stream.isClosed() ? NO_BYTES : send.body()).onComplete(encoded -> {
-                    stream.setEncoding(false);
-                    if (encoded.succeeded()) {
-                        execute(stream, send);
+                stream.setSendingLong(true);
+                longFrames.send(stream, send).onComplete(sent -> {
+                    stream.setSendingLong(false);
+                    if (sent.succeeded()) {
+                        onSent(stream, send);
                         executeNext(stream);
-                    } else {
-                        LOG.warn("a frame for stream {} cannot be encoded", stream.number(), encoded.cause());
+                    } else if (!stream.isPaused()) {
                         end(stream);
+                    } else {
+                        // The node still gets the frames that have arrived.
+                        stream.setEnded();
                     }
                 });
+            } else if (command instanceof StreamCommand.Send send) {
+                var unused = stream.send(send.body(), 0, send.body().length);
+                onSent(stream, send);
             } else {
-                execute(stream, command);
+                forget(stream);
+                stream.close();
             }
         }
     }
 
-    private void execute(Stream stream, StreamCommand command) {
-        if (stream.isClosed()) {
-            return;
-        }
-        if (command instanceof StreamCommand.Send send) {
-            stream.send(send.body());
-            counters.framesSent.increment();
-            counters.bytesSent.add(send.body().length);
-            notifyWhenWritable(stream);
-        } else {
-            forget(stream);
-            stream.close();
-        }
+    private void onSent(Stream stream, StreamCommand.Send send) {
+        counters.framesSent.increment();
+        counters.bytesSent.add(send.body().length);
+        notifyWhenWritable(stream);
     }
 
     private void open(long number, Address to) {
@@ -311,19 +308,21 @@ public final class Streams implements StreamTransport {
     /** Passes the frames that have arrived to the node, in their order. Long ones are decoded on another thread before, and the others wait. */
     private void passOn(Stream stream, StreamHandler node) {
         for (byte[] next = stream.nextFrame(); next != null; next = stream.nextFrame()) {
-            byte[] body = next;
-            if (!FrameCodec.isLong(body)) {
-                stream.passed(body.length);
-                passOn(stream, node, Frame.of(body));
+            // Only the frame refers to the bytes, so that the decoder can free them.
+            Frame frame = Frame.of(next);
+            int length = next.length;
+            if (!FrameCodec.isLong(next)) {
+                stream.passed(length);
+                passOn(stream, node, frame);
             } else {
                 stream.pause();
                 node.onProgress(stream.number());
                 long timer = vertx.setPeriodic(PROGRESS_MILLIS, id -> node.onProgress(stream.number()));
-                context.executeBlocking(() -> stream.isClosed() ? Frame.of(body) : node.decode(body)).onComplete(decoded -> {
+                context.executeBlocking(() -> stream.isClosed() ? frame : node.decode(frame)).onComplete(decoded -> {
                     vertx.cancelTimer(timer);
-                    stream.passed(body.length);
+                    stream.passed(length);
                     stream.resume();
-                    passOn(stream, node, decoded.succeeded() ? decoded.result() : Frame.of(body));
+                    passOn(stream, node, decoded.succeeded() ? decoded.result() : frame);
                     passOn(stream, node);
                     endIfDone(stream);
                 });

@@ -2,6 +2,7 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.TypedValues;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
@@ -9,6 +10,7 @@ import io.grapevine.redis.command.Client;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.resp.TypedErrors;
+import io.grapevine.redis.resp.UncheckedCommandException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.List;
@@ -21,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * into the error for the client. For one event loop.
  */
 public final class TypedEntries {
+
+    /** The copy of a collection shares longer elements with the original. That of a document shares nothing. */
+    private static final int MAX_COPIED_ELEMENT_BYTES = 4_096;
 
     private final Entries entries;
     private final TypedValues values;
@@ -119,6 +124,7 @@ public final class TypedEntries {
         if (value == null) {
             entries.put(client, key, from.value(), from.contentType(), from.ttlNanos());
         } else {
+            checkRoomToCopy(value);
             replace(client, key, value, from.ttlNanos());
         }
     }
@@ -129,9 +135,29 @@ public final class TypedEntries {
         if (value == null) {
             entries.put(client, to, entry.value(), entry.contentType(), entry.ttlNanos());
         } else {
+            if (!cache().owners().leader().has(from) || !cache().owners().leader().has(to)) {
+                checkRoomToCopy(value);
+            }
             write(Entries.writesOf(client), () -> values.move(from, to, value, entry.ttlNanos()));
         }
         entries.remove(client, from);
+    }
+
+    /**
+     * Beside the copy, the heap needs room for the frame in which peers fetch it, and for one with the original. A
+     * peer needs as much to decode it.
+     */
+    private void checkRoomToCopy(TypedValue value) {
+        long bytes = value.mostEncodedBytes();
+        long copiedBytes = value.type() == TypedValue.Type.DOCUMENT
+                ? bytes : Math.min(bytes, (long) value.partCount() * MAX_COPIED_ELEMENT_BYTES);
+        long neededBytes = copiedBytes + 2 * bytes;
+        long freeBytes = SmallHeap.freeBytes(cache().bytes());
+        if (neededBytes > freeBytes) {
+            throw new UncheckedCommandException("ERR the command needs " + neededBytes + " bytes of memory to copy and"
+                    + " replicate the value; allowed: " + freeBytes + ", which is what the entries leave free of the"
+                    + " heap (-Xmx). Nothing was changed");
+        }
     }
 
     /** Writes a value in the place of whatever the key has. */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.config.MemoryPlan;
 import io.grapevine.testkit.ConfigText;
-import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
@@ -37,7 +36,7 @@ final class RouteLimitsIT {
             RouteLoad load = new RouteLoad(node.client().base() + "#" + ports.get(1), "");
             load.fill(MemoryPlan.isSmall(limitBytes) ? 1_000 : 20_000);
             long beforeBytes = liveBytes(node);
-            load.sendAlone(LimitCalls.COPIES.gets(MemoryPlan.isSmall(limitBytes) ? "409" : "20."));
+            load.sendAlone(LimitCalls.COPIES.gets(MemoryPlan.isSmall(limitBytes) ? "413" : "20."));
 
             for (int round = 0; round < TestSize.of(1, 5); round++) {
                 for (Call call : RouteLoad.selected()) {
@@ -120,32 +119,8 @@ final class RouteLimitsIT {
     }
 
     private static NodeProcess start(long limitBytes, Path directory, List<Integer> ports) {
-        long heapBytes = MemoryPlan.heapBytes(limitBytes);
-        ConfigText config = new ConfigText("pod")
-                .httpPort(ports.get(0))
-                .gossipPort(ports.get(2))
-                .seeds(List.of())
-                .maxBytes(MemoryPlan.entryBytes(limitBytes, heapBytes, 0, Long.MAX_VALUE))
-                .blobs(directory.resolve("blobs"));
-        config.redis().put("port", ports.get(1));
-        List<String> jvm = new ArrayList<>(List.of(
-                "-Xms" + heapBytes,
-                "-Xmx" + heapBytes,
-                MemoryPlan.isSmall(limitBytes) ? "-Xmn16m" : "-Xmn32m",
-                "-XX:MaxDirectMemorySize=" + MemoryPlan.bufferBytes(limitBytes),
-                "-XX:ActiveProcessorCount=2",
-                "-XX:MarkSweepDeadRatio=0",
-                "-XX:+ExitOnOutOfMemoryError"));
-        jvm.addAll(NodeProcess.THIS_VERSION);
-        NodeClient client = new NodeClient("http://127.0.0.1:" + ports.get(0));
-        return NodeProcess.start(
-                directory,
-                List.of(),
-                jvm,
-                client,
-                Map.of(),
-                "run",
-                config.in(directory).toString());
+        ConfigText config = Pods.config("pod", limitBytes, ports, List.of()).blobs(directory.resolve("blobs"));
+        return Pods.start(limitBytes, directory, config, ports.get(0));
     }
 
     /** The histogram follows a full collection, and ends with the sum of all objects. */

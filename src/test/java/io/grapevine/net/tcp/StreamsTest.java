@@ -40,8 +40,8 @@ class StreamsTest {
 
     private static final int MAX_FRAME_BYTES = 1 << 20;
     private static final StreamLimits SHORT = new StreamLimits(
-            MAX_FRAME_BYTES, MAX_FRAME_BYTES, MAX_FRAME_BYTES, 6, 4, 3, Duration.ofMillis(600), Duration.ofMillis(300),
-            Duration.ofMillis(500));
+            MAX_FRAME_BYTES, MAX_FRAME_BYTES, MAX_FRAME_BYTES, MAX_FRAME_BYTES, MAX_FRAME_BYTES, 6, 4, 3,
+            Duration.ofMillis(600), Duration.ofMillis(300), Duration.ofMillis(500));
 
     private final Vertx vertx = Vertx.vertx();
     private final List<AutoCloseable> toClose = new ArrayList<>();
@@ -101,11 +101,11 @@ class StreamsTest {
         }
 
         @Override
-        public Frame decode(byte[] body) {
+        public Frame decode(Frame frame) {
             assertThat(Context.isOnEventLoopThread()).isFalse();
             decoded.incrementAndGet();
             onDecode.run();
-            return Frame.of(body);
+            return frame;
         }
 
         @Override
@@ -314,8 +314,8 @@ class StreamsTest {
 
     @Test
     void firstFrameOfAnAcceptedConnectionMustBeShort() throws Exception {
-        Side side = new Side(new StreamLimits(MAX_FRAME_BYTES, 1_000, MAX_FRAME_BYTES, 6, 4, 3, Duration.ofSeconds(10),
-                Duration.ofSeconds(10), Duration.ofMillis(500)));
+        Side side = new Side(new StreamLimits(MAX_FRAME_BYTES, 1_000, MAX_FRAME_BYTES, MAX_FRAME_BYTES,
+                MAX_FRAME_BYTES, 6, 4, 3, Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofMillis(500)));
         Socket stranger = connect(side);
         new DataOutputStream(stranger.getOutputStream()).writeInt(1_001);
         expectEnd(stranger);
@@ -339,8 +339,8 @@ class StreamsTest {
 
     private static StreamLimits holding(long maxHeldBytes) {
         return new StreamLimits(
-                MAX_FRAME_BYTES, MAX_FRAME_BYTES, maxHeldBytes, 6, 4, 3, Duration.ofSeconds(10), Duration.ofSeconds(10),
-                Duration.ofMillis(500));
+                MAX_FRAME_BYTES, MAX_FRAME_BYTES, maxHeldBytes, maxHeldBytes, MAX_FRAME_BYTES, 6, 4, 3,
+                Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofMillis(500));
     }
 
     @Test
