@@ -61,6 +61,7 @@ public final class ByteKeyCache {
     public ByteKeyCache(NodeDriver driver, CacheSettings settings) {
         this.driver = driver;
         this.map = driver.map();
+        SmallHeap.register(map);
         this.staging = driver.call((node, now) -> node.staging());
         this.sampling = new KeySampling(driver);
         this.settings = settings;

@@ -65,7 +65,7 @@ public final class DocumentPatch {
         }
         return new DocumentPatch(new PatchSource(Form.OPERATIONS, json.clone(), new byte[0]), !steps.isEmpty() && steps.get(0).creates(), (document, write) -> {
             DocumentValue changed = document;
-            PatchStep.Budget budget = new PatchStep.Budget(SmallHeap.EXPANDED_BYTES);
+            PatchStep.Budget budget = new PatchStep.Budget(SmallHeap.maxJsonBytes());
             try {
                 for (PatchStep step : steps) {
                     changed = step.apply(changed, write, budget);
@@ -86,7 +86,7 @@ public final class DocumentPatch {
 
     private static Json read(byte[] json) {
         try {
-            return Json.read(notNull("json", json), SmallHeap.MAX_JSON_VALUES);
+            return Json.read(notNull("json", json), SmallHeap.maxJsonValues());
         } catch (InvalidJsonException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -55,7 +55,7 @@ public final class PlainJson {
                 return DocumentValue.ofString(write, Json.read(value));
             }
             synchronized (LONG_PARSE) {
-                return DocumentValue.ofString(write, Json.read(value, SmallHeap.MAX_JSON_VALUES));
+                return DocumentValue.ofString(write, Json.read(value, SmallHeap.maxJsonValues()));
             }
         } catch (InvalidJsonException e) {
             throw new WrongTypeException("the key has a string that is no document: " + e.getMessage());

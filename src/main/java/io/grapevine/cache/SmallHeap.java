@@ -1,7 +1,12 @@
 package io.grapevine.cache;
 
+import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.DocumentBudget;
 import io.grapevine.types.Json;
+import java.lang.ref.WeakReference;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Shrinks the limits of requests, queues and recent history, which are chosen for a heap of 256 MB or more. */
 public final class SmallHeap {
@@ -16,9 +21,12 @@ public final class SmallHeap {
 
     private static final long MIN_FREE_BYTES = 12L << 20;
 
-    /** The most values of a JSON text. Each takes about 100 bytes while it is parsed into a document. */
-    public static final int MAX_JSON_VALUES =
+    /** So many JSON values are allowed however full the cache is. */
+    private static final int ASSURED_JSON_VALUES =
             (int) Math.min(Json.MAX_VALUES, Math.max(HEAP_BYTES - (64L << 20), 32L << 20) / 512);
+
+    /** What a JSON value takes while it is parsed, written to a document and sent to the peers. */
+    private static final int JSON_VALUE_BYTES = 400;
 
     /**
      * For data that takes far more memory than the request that creates it: about 4 MiB in a pod of 256 MiB, and 104 MiB
@@ -26,10 +34,41 @@ public final class SmallHeap {
      */
     public static final long EXPANDED_BYTES = Math.max(3L << 20, (HEAP_BYTES - (80L << 20)) / 6);
 
-    /** What a command or patch may write that repeats a value in many places. */
-    public static final DocumentBudget DOCUMENT_BUDGET = DocumentBudget.within(MAX_JSON_VALUES, EXPANDED_BYTES);
+    /** The caches of this process, which share its heap. */
+    private static final List<WeakReference<OrMap>> MAPS = new CopyOnWriteArrayList<>();
 
     private SmallHeap() {}
+
+    /** Counts the entries of a map for as long as it is on the heap. */
+    static void register(OrMap map) {
+        MAPS.removeIf(known -> known.get() == null || known.get() == map);
+        MAPS.add(new WeakReference<>(map));
+    }
+
+    private static long freeBytes() {
+        long usedBytes = 0;
+        for (WeakReference<OrMap> known : MAPS) {
+            OrMap map = known.get();
+            usedBytes += map == null ? 0 : map.counts().liveBytes();
+        }
+        return freeBytes(usedBytes);
+    }
+
+    /** The most values of a JSON text at the moment. */
+    public static int maxJsonValues() {
+        return ASSURED_JSON_VALUES == Json.MAX_VALUES ? Json.MAX_VALUES
+                : (int) Math.min(Json.MAX_VALUES, Math.max(ASSURED_JSON_VALUES, freeBytes() / JSON_VALUE_BYTES));
+    }
+
+    /** The most JSON that a command or patch may write at the moment, if it repeats a value in many places. */
+    static long maxJsonBytes() {
+        return ASSURED_JSON_VALUES == Json.MAX_VALUES && EXPANDED_BYTES >= EntryBlock.MAX_VALUE_BYTES ? EXPANDED_BYTES
+                : Math.max(EXPANDED_BYTES, freeBytes() / 6);
+    }
+
+    public static DocumentBudget documentBudget() {
+        return DocumentBudget.within(maxJsonValues(), maxJsonBytes());
+    }
 
     /** The factor for the limits, 0 to 1. It is squared, because a node's fixed overhead does not shrink. */
     public static double share() {
@@ -52,12 +91,9 @@ public final class SmallHeap {
         return freeBytes(usedBytes) / 3;
     }
 
-    /**
-     * The same for one Redis command. A collection that it writes is on the heap up to nine times, because each peer
-     * may be fetching an earlier version, which is encoded and framed for it.
-     */
+    /** The same for one Redis command. The heap may also hold the version that it replaces, and a frame of each. */
     public static long commandBytes(long usedBytes) {
-        return requestBytes(usedBytes) / 3;
+        return freeBytes(usedBytes) / 5;
     }
 
     public static long limit(long usualLimit) {

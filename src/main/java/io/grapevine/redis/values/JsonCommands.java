@@ -110,7 +110,7 @@ public final class JsonCommands {
         }
         List<byte[]> keys = Entries.keys(request, 3);
         List<Setting> settings = new ArrayList<>(keys.size());
-        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
+        DocumentBudget budget = SmallHeap.documentBudget();
         List<Path> places = paths.read(request, IntStream.range(0, keys.size()).mapToObj(i -> 3 * i + 2).toList());
         for (int i = 0; i < keys.size(); i++) {
             Setting setting = new Setting(places.get(i), JsonPaths.json(request, 3 * i + 3), Only.ALWAYS, false);
@@ -137,7 +137,7 @@ public final class JsonCommands {
     /** Refuses all settings if one of them has a path that can never be set, or a key with another type of value, or if they write too much together. */
     private void checkPlaces(List<byte[]> keys, List<Setting> settings) {
         Set<ByteBuffer> replaced = new HashSet<>();
-        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
+        DocumentBudget budget = SmallHeap.documentBudget();
         Work work = new Work();
         ParsedStrings strings = new ParsedStrings(entries);
         Map<ByteBuffer, DocumentValue> documents = new HashMap<>();
@@ -233,7 +233,7 @@ public final class JsonCommands {
             return null;
         }
         if (found.size() > 1) {
-            JsonPaths.spend(SmallHeap.DOCUMENT_BUDGET, setting.value, found.size());
+            JsonPaths.spend(SmallHeap.documentBudget(), setting.value, found.size());
         }
         DocumentValue changed = document;
         for (DocumentNode node : found) {

@@ -114,7 +114,7 @@ public final class JsonPartCommands {
             }
             List<DocumentNode> found = new ArrayList<>(path.all(root));
             int places = (int) found.stream().filter(node -> wanted.kinds.contains(node.kind())).count();
-            DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
+            DocumentBudget budget = SmallHeap.documentBudget();
             for (Json value : added) {
                 budget = JsonPaths.spend(budget, value, places);
             }
@@ -281,7 +281,7 @@ public final class JsonPartCommands {
     private static List<Json> elements(Request request, int from) throws CommandException {
         Arguments.checkCount(request.count() - from, "elements");
         List<Json> elements = new ArrayList<>(request.count() - from);
-        DocumentBudget budget = SmallHeap.DOCUMENT_BUDGET;
+        DocumentBudget budget = SmallHeap.documentBudget();
         for (int i = from; i < request.count(); i++) {
             Json element = JsonPaths.json(request, i);
             budget = JsonPaths.spend(budget, element, 1);

@@ -223,7 +223,7 @@ public final class JsonPaths {
     /** Reads a JSON value that a client has sent. */
     static Json json(Request request, int index) throws CommandException {
         try {
-            return Json.read(request.copy(index), SmallHeap.MAX_JSON_VALUES);
+            return Json.read(request.copy(index), SmallHeap.maxJsonValues());
         } catch (InvalidJsonException e) {
             throw new CommandException("ERR " + e.getMessage());
         }
