@@ -133,8 +133,17 @@ final class RaftSender implements Transport {
         List<LogEntry> entries = append.getLogEntries();
         int count = 0;
         long bytes = 0;
-        while (count < entries.size() && bytes < MAX_APPEND_BYTES) {
-            bytes += entries.get(count++).getOperation() instanceof LogRecord record ? record.size() : 0;
+        boolean hasReleased = false;
+        for (; count < entries.size() && bytes < MAX_APPEND_BYTES; count++) {
+            if (entries.get(count).getOperation() instanceof LogRecord record) {
+                // A follower that lacks a released record drops all that follows, and fetches the state. If the later
+                // records counted as in transit, they would be released too before they are repeated.
+                if (hasReleased && record.effects() != null) {
+                    break;
+                }
+                hasReleased |= record.effects() == null;
+                bytes += record.size();
+            }
         }
         if (bytes > MAX_REPEATED_BYTES) {
             LongAppend last = inTransit.get(to);

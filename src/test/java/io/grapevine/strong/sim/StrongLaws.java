@@ -68,6 +68,12 @@ final class StrongLaws {
         check(StrongSimulation.run(seed));
     }
 
+    /** A restarted voter needs records that the leader has released, while clients write long values. */
+    @Test
+    void aVoterThatFetchesTheStateCatchesUpUnderLoad() {
+        check(StrongSimulation.run(9_300_399));
+    }
+
     /** The leader crashes between its answer to a read barrier and the record that the follower needs for the read. */
     @Test
     void aFollowerReadOutlastsAFailover() {
