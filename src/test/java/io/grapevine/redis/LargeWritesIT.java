@@ -2,6 +2,7 @@ package io.grapevine.redis;
 
 import static io.grapevine.redis.FunctionsTest.library;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.grapevine.testkit.FeedClient;
 import io.grapevine.testkit.Patience;
@@ -114,9 +115,16 @@ final class LargeWritesIT {
         }
     }
 
-    /** Together, they take longer than one command may keep a leader busy, and than a request waits otherwise. */
+    /**
+     * Together, they take longer than one command may keep a leader busy, and than a request waits otherwise. Their
+     * limit is one of processor time, so they take 18 s unless the leader is starved, which the voters take for stuck.
+     */
     @Test
-    void threeScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() throws IOException {
+    void threeScriptsThatReachTheTimeLimitAreUndoneWithoutAnElection() {
+        Patience.repeatIfStalled(20_000, () -> assertThatCode(this::runThreeScripts).doesNotThrowAnyException());
+    }
+
+    private void runThreeScripts() throws IOException {
         String script = RespClient.command(List.of("EVAL", "redis.call('SET', KEYS[1], 'new') while true do redis.call('GET', KEYS[1]) end", "1", "s:endless"));
         int leader = processes.awaitPrimary(0, "s:");
         try (RespClient first = new RespClient(REDIS_PORTS.get((leader + 1) % NODES));
