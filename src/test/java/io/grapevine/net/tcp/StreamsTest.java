@@ -222,14 +222,14 @@ class StreamsTest {
 
     @Test
     void sendsQueuedFramesBeforeClosing() throws Exception {
-        Side one = new Side(SHORT);
-        Side other = new Side(SHORT);
+        Side one = new Side(holding(MAX_FRAME_BYTES));
+        Side other = new Side(holding(MAX_FRAME_BYTES));
         one.onWritable = (stream, streams) -> {
             streams.execute(Outputs.send(stream, filled(MAX_FRAME_BYTES, 7)));
             streams.execute(new StreamCommand.Close(stream));
         };
         one.streams.execute(new StreamCommand.Open(3, other.address()));
-        assertThat(other.frames.poll(5, TimeUnit.SECONDS)).isEqualTo(filled(MAX_FRAME_BYTES, 7));
+        assertThat(other.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(filled(MAX_FRAME_BYTES, 7));
         await().until(() -> other.heard.contains("closed 2"));
         assertThat(one.heard).containsExactly("writable 3");
     }
