@@ -19,7 +19,7 @@ final class RetryMutants {
                         .edit(RETRIES, "return row != null ? row : table.get(key);", "return table.get(key);"),
                 scenario("a transfer of the state lacks the keys", "aKeyOutlivesEveryNodeThatHasSeenItsWrite")
                         .edit("strong/state/StrongState.java", "idempotency.read(in, now.nanos());", ""),
-                scenario("a checkpoint lacks the keys", "aKeyOutlivesACheckpointAndAPowerCut")
+                scenario("a snapshot lacks the keys", "aKeyOutlivesARestartFromSnapshots")
                         .edit("strong/state/StrongState.java", "if (idempotency.bytes() > 0) {", "if (withReplies) {"),
                 scenario("a request that has waited is not checked again", "attemptsThatWaitForATurnRunOnce")
                         .edit("strong/leader/AtomicServer.java", "if (!execution.admit()) {", "if (now == null) {"));

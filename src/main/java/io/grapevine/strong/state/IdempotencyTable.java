@@ -58,9 +58,9 @@ public final class IdempotencyTable {
 
     /** The bytes of a row, as {@link #add} takes them. */
     public static Payload encode(IdempotencyKey key, Payload replies) {
-        ByteBuffer row = ByteBuffer.allocate(HEAD_BYTES + replies.size());
-        row.putLong(key.high()).putLong(key.low()).putLong(key.fingerprint());
-        return new Payload(row.putInt(replies.size()).put(replies.bytes()).array());
+        Output row = new Output(HEAD_BYTES + replies.size());
+        row.i64(key.high()).i64(key.low()).i64(key.fingerprint());
+        return new Payload(row.bytes(replies.bytes()).toBytes());
     }
 
     /** @param nanos when the leader made the record of the row, or later */
@@ -113,7 +113,7 @@ public final class IdempotencyTable {
         out.i32(segments.size());
         for (Segment segment : segments) {
             int length = segment.rows.position();
-            out.i64(latestNanos - segment.lastNanos).i32(length).raw(segment.rows.array(), 0, length);
+            out.i64(latestNanos - segment.lastNanos).i32(length).raw(segment.array, 0, length);
         }
     }
 
@@ -138,7 +138,9 @@ public final class IdempotencyTable {
 
         final long firstNanos;
         long lastNanos;
-        ByteBuffer rows = ByteBuffer.allocate(0);
+        byte[] array = {};
+        /** A view of the array, whose position is the end of the last row. */
+        ByteBuffer rows = ByteBuffer.wrap(array);
         /** The offset of a row plus one, or 0 for a free slot. At most three quarters are used. */
         int[] index = new int[16];
 
@@ -164,7 +166,7 @@ public final class IdempotencyTable {
             if (length > rows.remaining()) {
                 resize(Math.max(offset + length, Math.min(2 * offset, MAX_SEGMENT_BYTES)));
             }
-            source.get(rows.array(), offset, length);
+            source.get(array, offset, length);
             rows.position(offset + length);
             if (4 * ++count > 3 * index.length) {
                 int[] before = index;
@@ -180,7 +182,8 @@ public final class IdempotencyTable {
         }
 
         private void resize(int capacity) {
-            rows = ByteBuffer.wrap(Arrays.copyOf(rows.array(), capacity)).position(rows.position());
+            array = Arrays.copyOf(array, capacity);
+            rows = ByteBuffer.wrap(array).position(rows.position());
         }
 
         private void link(int offset) {
@@ -205,7 +208,7 @@ public final class IdempotencyTable {
                 return null;
             }
             int from = offset + HEAD_BYTES;
-            byte[] replies = Arrays.copyOfRange(rows.array(), from, from + rows.getInt(offset + LENGTH_AT));
+            byte[] replies = Arrays.copyOfRange(array, from, from + rows.getInt(offset + LENGTH_AT));
             return new Row(rows.getLong(offset + FINGERPRINT_AT), new Payload(replies));
         }
     }

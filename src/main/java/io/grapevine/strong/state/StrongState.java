@@ -413,7 +413,7 @@ public final class StrongState {
             // A snapshot leaves it out, because it may be restored into another cluster.
             boolean tellsVoters = withReplies && hasHadThreeVoters;
             if (idempotency.bytes() > 0) {
-                // Also in a file, because a voter that has restarted may lead next. These replies contain no values.
+                // Also in a snapshot, from which a group may go on within the minute. These replies contain no values.
                 idempotency.write(out.flag(tellsVoters));
             } else if (tellsVoters) {
                 out.flag(true);

@@ -77,6 +77,23 @@ final class RetryScenario {
     }
 
     @Test
+    void aKeyOutlivesARestartFromSnapshots() {
+        Stories.simulate(1, true, run -> {
+            Machine machine = run.cluster.machines.get(0);
+            machine.hasDisk = true;
+            machine.keepsLog = false;
+            Stories.start(run);
+            assertThat(call(run, keyed("a"))).isEqualTo("1");
+            run.faults.stop(run.leader());
+            run.await("no stop", () -> machine.process() == null, run.cluster::describe);
+            Stories.start(run);
+
+            assertThat(call(run, keyed("a"))).isEqualTo("1");
+            assertThat(call(run, keyed("b"))).isEqualTo("2");
+        });
+    }
+
+    @Test
     void aFullTableRefusesNewKeysAndForgetsNoneWithinAMinute() {
         simulate(false, run -> {
             long beganNanos = run.simulator.nanos();
@@ -135,7 +152,8 @@ final class RetryScenario {
                     .toList();
             run.atomicClients.call(leader, new Add(key, 0));
             Condition slow = Condition.test(entry -> {
-                followers.get(0).pause(200 * MILLI);
+                run.faults.partition(
+                        List.of(followers.get(0).machine()), EnumSet.of(Network.Protocol.TCP), 200 * MILLI);
                 run.simulator.after(
                         50 * MILLI,
                         () -> List.of(leader, followers.get(1))
