@@ -166,10 +166,6 @@ function summary(nodes, self, strong, changesPerSecond) {
       lost ? ' The other nodes keep serving, and a node that comes back catches up by itself.' : ''}`;
 }
 
-function sentence(text) {
-  return `${text[0].toUpperCase()}${text.slice(1)}.`;
-}
-
 function createRow(onForget) {
   return namedRow(['', '', ...NODE_COLUMNS.slice(2)], h('th', {scope: 'row'}), h('td'), h('td'), h('td'), h('td'),
       h('td', {class: 'small'}), h('td', {class: 'mono small'}), h('td', {class: 'small quiet'}),
