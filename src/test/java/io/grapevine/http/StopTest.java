@@ -144,6 +144,22 @@ class StopTest {
         client.close();
     }
 
+    @Test
+    void aDrainSendsGoAwayAndKeepsServing() throws Exception {
+        HttpClient client = node.vertx.createHttpClient(new HttpClientOptions()
+                .setProtocolVersion(HttpVersion.HTTP_2).setHttp2ClearTextUpgrade(false).setDefaultPort(node.port()));
+        CompletableFuture<Long> goAway = new CompletableFuture<>();
+        ServedNode.await(client.request(HttpMethod.GET, "/health/live").compose(request -> {
+            request.connection().goAwayHandler(away -> goAway.complete(away.getErrorCode()));
+            return request.send().compose(response -> response.body());
+        }));
+        node.endpoint.drain();
+        assertThat(goAway.get(Patience.SECONDS, TimeUnit.SECONDS)).isZero();
+        assertThat(ServedNode.await(client.request(HttpMethod.GET, "/health/live").compose(request -> request.send()))
+                .statusCode()).isEqualTo(200);
+        client.close();
+    }
+
     /** A client that sends requests without a pause gets a last response at once, and cannot connect again. */
     @Test
     void busyClientsLoseNothing() throws Exception {

@@ -88,7 +88,8 @@ class AtomicLogIT {
     }
 
     private ConfigText withDisk(ConfigText config) {
-        config.disk().put("directory", directory.toString());
+        // The only snapshot is that of the stop.
+        config.disk().put("directory", directory.toString()).put("interval", "1h");
         return config;
     }
 
