@@ -110,8 +110,10 @@ final class MergedRestartScenario {
 
     /** The fourth node is no seed. The steps get the token of a write that only this node has. */
     private static void restartWhileTheFourthIsCutOff(BiConsumer<Run, String> steps) {
-        simulate(4, run -> {
+        Stories.simulate(4, false, run -> {
+            // A token is pruned only when all wall clocks have passed it.
             run.cluster.machines.forEach(machine -> machine.clock.setWallOffsetMillis(0));
+            startWithDisks(run);
             Stories.cutOff(run, 4);
             String token = inSession(run, 4, () -> key(run, 4, 0).put(1, 0, HOUR));
             run.simulator.run(20 * SECOND);
@@ -255,18 +257,18 @@ final class MergedRestartScenario {
     }
 
     private static void simulate(Consumer<Run> steps) {
-        simulate(3, steps);
-    }
-
-    private static void simulate(int size, Consumer<Run> steps) {
-        Stories.simulate(size, false, run -> {
-            for (Machine machine : run.cluster.machines) {
-                machine.hasDisk = true;
-                machine.prefixes = List.of();
-                machine.start();
-            }
-            awaitReady(run);
+        Stories.simulate(3, false, run -> {
+            startWithDisks(run);
             steps.accept(run);
         });
+    }
+
+    private static void startWithDisks(Run run) {
+        for (Machine machine : run.cluster.machines) {
+            machine.hasDisk = true;
+            machine.prefixes = List.of();
+            machine.start();
+        }
+        awaitReady(run);
     }
 }
