@@ -19,6 +19,9 @@ final class StreamWindow {
     /** Time-outs allow for a link of 10 MB/s. */
     private static final long TRANSFER_NANOS_PER_BYTE = 100;
 
+    /** Announcements are short, and the window has to recover while only they are sent. */
+    private static final int MIN_GROWTH_BYTES = 8 << 10;
+
     private LongSupplier limitBytes = () -> MAX_TOTAL_BYTES / 2;
     /** The window, unless the limit is lower. */
     private long bytes = MAX_TOTAL_BYTES;
@@ -44,7 +47,7 @@ final class StreamWindow {
     }
 
     void onAcknowledged(int deltaBytes) {
-        bytes = Math.min(MAX_TOTAL_BYTES, bytes + deltaBytes);
+        bytes = Math.min(MAX_TOTAL_BYTES, bytes + Math.max(MIN_GROWTH_BYTES, deltaBytes));
     }
 
     void onLoss() {

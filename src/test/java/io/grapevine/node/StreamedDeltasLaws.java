@@ -110,6 +110,25 @@ final class StreamedDeltasLaws {
     }
 
     @Test
+    void longEntriesGoWholeAgainSoonAfterPausesHaveShrunkTheWindow() {
+        Member writer = start(new SimulatedCluster(1));
+        SplittableRandom random = new SplittableRandom(1);
+        for (int i = 0; i < 6; i++) {
+            cluster.members.get(1).pause(200 * MILLI);
+            awaitReply(writeLong(writer, 1, 200_000, random));
+            cluster.run(10 * MILLI);
+            awaitReply(write(writer, "small-", 1, VersionedEntry.FOREVER));
+        }
+        for (int i = 0; i < 40; i++) {
+            awaitReply(writeLong(writer, 1, 200_000, random));
+        }
+
+        writeLong(writer, 1, 200_000, random);
+
+        assertThat(writer.node().view(cluster.now()).queues()).allMatch(queue -> queue.inFlightBytes() > 200_000);
+    }
+
+    @Test
     void aBurstOfLongEntriesFillsTheWindowAndDoesNotExceedIt() {
         Member writer = start(new SimulatedCluster(1));
 
