@@ -91,9 +91,12 @@ public final class SmallHeap {
         return freeBytes(usedBytes) / 3;
     }
 
-    /** The same for one Redis command. The heap may also hold the version that it replaces, and a frame of each. */
+    /**
+     * The same for one Redis command. A collection that a crowd rewrites is on the heap up to nine times, because each
+     * peer may be fetching an earlier version.
+     */
     public static long commandBytes(long usedBytes) {
-        return freeBytes(usedBytes) / 5;
+        return freeBytes(usedBytes) / 9;
     }
 
     public static long limit(long usualLimit) {

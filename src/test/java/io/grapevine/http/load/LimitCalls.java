@@ -30,7 +30,7 @@ final class LimitCalls {
 
     private static final int ASSURED = 5;
     /** About the longest Redis command that such a pod accepts. */
-    private static final int COMMAND_BYTES = 6_000_000;
+    private static final int COMMAND_BYTES = 3_250_000;
 
     private static final String OK_OR_TOO_LARGE = "20.|413";
     private static final String FILL_TABLE = "local t = {} for i = 1, 1e9 do t[i] = {i} end";
