@@ -1,6 +1,7 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Address;
+import java.util.function.Supplier;
 
 /** Creates a node's outputs for tests that have no node. */
 public final class Outputs {
@@ -13,5 +14,9 @@ public final class Outputs {
 
     public static StreamCommand.Send send(long stream, byte[] body) {
         return new StreamCommand.Send(stream, body);
+    }
+
+    public static StreamCommand.Send sendLong(long stream, int expectedBytes, Supplier<byte[]> encoder) {
+        return new StreamCommand.Send(stream, expectedBytes, encoder);
     }
 }

@@ -5,8 +5,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,9 @@ final class LongFrames {
     /** At most one for each stream, the oldest first. */
     private final List<Transfer> waiting = new ArrayList<>();
 
+    /** Those that count towards {@link #usedBytes}. */
+    private final Map<Stream, Transfer> running = new HashMap<>();
+
     private long usedBytes;
 
     LongFrames(Context context, long maxBytes) {
@@ -46,14 +51,27 @@ final class LongFrames {
         return transfer.sent.future();
     }
 
+    /** Frees the share of a stream at once, whatever becomes of the writes that its socket has queued. */
+    void onEnded(Stream stream) {
+        waiting.removeIf(transfer -> transfer.stream == stream);
+        release(stream);
+    }
+
+    private void release(Stream stream) {
+        Transfer transfer = running.remove(stream);
+        if (transfer != null) {
+            usedBytes -= transfer.send.expectedBytes();
+            context.runOnContext(next -> startWaiting());
+        }
+    }
+
     private void startWaiting() {
         for (Iterator<Transfer> transfers = waiting.iterator(); transfers.hasNext(); ) {
             Transfer transfer = transfers.next();
             long bytes = transfer.send.expectedBytes();
-            if (transfer.stream.isClosed()) {
+            if (usedBytes + bytes <= maxBytes || usedBytes <= maxBytes / 4) {
                 transfers.remove();
-            } else if (usedBytes + bytes <= maxBytes || usedBytes <= maxBytes / 4) {
-                transfers.remove();
+                running.put(transfer.stream, transfer);
                 usedBytes += bytes;
                 encode(transfer);
             }
@@ -79,8 +97,7 @@ final class LongFrames {
     }
 
     private void finish(Transfer transfer, Future<Void> result) {
-        usedBytes -= transfer.send.expectedBytes();
-        context.runOnContext(next -> startWaiting());
+        release(transfer.stream);
         transfer.sent.handle(result);
     }
 }

@@ -387,6 +387,7 @@ public final class Streams implements StreamTransport {
     private void forget(Stream stream) {
         stopFirstFrameTimer(stream);
         streams.remove(stream);
+        longFrames.onEnded(stream);
     }
 
     private void stopFirstFrameTimer(Stream stream) {

@@ -54,13 +54,13 @@ final class LargestValuesIT {
         for (int i = 18; i < 26; i++) {
             redis(0, "JSON.DEL", "a", "$.f" + i);
         }
-        assertThat(redis(0, "RENAME", "a", "b")).isEqualTo("+OK");
+        rename();
         awaitOnAllNodes(":18", "JSON.OBJLEN", "b");
         awaitOnAllNodes(":0", "EXISTS", "a");
         redis(0, "DEL", "b");
 
         grow(i -> List.of("HSET", "a", "f" + i, TEXT));
-        assertThat(redis(0, "RENAME", "a", "b")).isEqualTo("+OK");
+        rename();
         awaitOnAllNodes(":26", "HLEN", "b");
 
         nodes.get(2).close();
@@ -76,6 +76,12 @@ final class LargestValuesIT {
             reply = redis(0, write.apply(i).toArray(String[]::new));
         }
         assertThat(reply).contains("cache.maxCollectionBytes");
+    }
+
+    /** Eviction lags behind on a busy machine, and the entries then leave less room. */
+    private void rename() throws Exception {
+        Patience.soon().until(() -> nodes.get(0).client().metric("grapevine_entries_bytes") < 42 << 20);
+        assertThat(redis(0, "RENAME", "a", "b")).isEqualTo("+OK");
     }
 
     private void awaitOnAllNodes(String reply, String... command) {

@@ -235,6 +235,31 @@ class StreamsTest {
     }
 
     @Test
+    void aLongFrameWaitsForMemoryUntilAStalledPeerHasGone() throws Exception {
+        Side one = new Side(holding(MAX_FRAME_BYTES));
+        Side other = new Side(holding(MAX_FRAME_BYTES));
+        AtomicInteger encoded = new AtomicInteger();
+        try (Socket stalled = connect(one)) {
+            sendFrame(stalled, one);
+            // More than the buffers of both sockets hold.
+            one.streams.execute(Outputs.sendLong(2, 32 << 20, () -> new byte[32 << 20]));
+            assertThat(stalled.getInputStream().read()).isEqualTo(2);
+
+            one.streams.execute(new StreamCommand.Open(1, other.address()));
+            await().until(() -> one.heard.contains("writable 1"));
+            one.streams.execute(Outputs.sendLong(1, MAX_FRAME_BYTES, () -> {
+                encoded.incrementAndGet();
+                return filled(MAX_FRAME_BYTES, 7);
+            }));
+            one.streams.execute(Outputs.send(1, filled(10, 8)));
+            sendFrame(connect(one), one);
+            assertThat(encoded).hasValue(0);
+        }
+        assertThat(other.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(filled(MAX_FRAME_BYTES, 7));
+        assertThat(other.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).isEqualTo(filled(10, 8));
+    }
+
+    @Test
     void closesConnectionsWithoutACompleteFrame() throws Exception {
         Side side = new Side(SHORT);
         Socket silent = connect(side);
