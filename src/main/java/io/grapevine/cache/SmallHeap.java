@@ -56,13 +56,15 @@ public final class SmallHeap {
 
     /** The most values of a JSON text at the moment. */
     public static int maxJsonValues() {
-        return ASSURED_JSON_VALUES == Json.MAX_VALUES ? Json.MAX_VALUES
+        return ASSURED_JSON_VALUES == Json.MAX_VALUES
+                ? Json.MAX_VALUES
                 : (int) Math.min(Json.MAX_VALUES, Math.max(ASSURED_JSON_VALUES, freeBytes() / JSON_VALUE_BYTES));
     }
 
     /** The most JSON that a command or patch may write at the moment, if it repeats a value in many places. */
     static long maxJsonBytes() {
-        return ASSURED_JSON_VALUES == Json.MAX_VALUES && EXPANDED_BYTES >= EntryBlock.MAX_VALUE_BYTES ? EXPANDED_BYTES
+        return ASSURED_JSON_VALUES == Json.MAX_VALUES && EXPANDED_BYTES >= EntryBlock.MAX_VALUE_BYTES
+                ? EXPANDED_BYTES
                 : Math.max(EXPANDED_BYTES, freeBytes() / 6);
     }
 
