@@ -77,7 +77,7 @@ final class AntiEntropy {
         fetchedListener = listener;
     }
 
-    /** Sets what tells whether readiness waits for the exchanges that begin. */
+    /** Sets what tells whether readiness, or the end of staleness, waits for the exchanges that begin. */
     void setAwaited(BooleanSupplier awaited) {
         isAwaited = awaited;
     }

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * in slices. An exchange that ends before the last step applies no removals (docs/CONCEPTS.md, "Anti-entropy repair"). The peer learns this
  * node's removals from an exchange of its own.
  *
- * <p>If readiness waits for the exchange, a {@link TtlCheck} and a second fetch follow.
+ * <p>If readiness or a {@link Resync} waits for the exchange, a {@link TtlCheck} and a second fetch follow.
  */
 final class DigestExchange implements PullListener {
 

@@ -164,7 +164,7 @@ public final class Replication {
                     resync.onExchangeDone(peerState);
                     gossip().onExchangeDone(peerState, peerState.wasReady);
                 });
-        antiEntropy.setAwaited(readiness::needsExchange);
+        antiEntropy.setAwaited(() -> readiness.needsExchange() || resync.isAwaited());
         bootstrap = new Bootstrap(map, wire, budget, counters);
         repairs = new RepairTrigger(
                 settings, map, peerTable, regions, readiness, bootstrap, antiEntropy, requiredExchanges, catchUp);

@@ -24,6 +24,8 @@ public final class Resync {
 
     private final Set<Origin> compared = new TreeSet<>();
     private boolean isNeeded;
+    /** Whether the node reports its staleness. Otherwise nobody calls {@link #judge}, and no resync ends. */
+    private boolean isJudged;
 
     Resync(ReplicationSettings settings, Regions regions) {
         this.settings = settings;
@@ -55,6 +57,7 @@ public final class Resync {
 
     /** Ends the resync if the comparisons are complete. Takes time in proportion to the number of peers. */
     public void judge() {
+        isJudged = true;
         if (!isNeeded) {
             return;
         }
@@ -76,6 +79,11 @@ public final class Resync {
 
     public boolean isNeeded() {
         return isNeeded;
+    }
+
+    /** Whether the node stays stale until its next exchanges end, so that they need a {@link TtlCheck}. */
+    boolean isAwaited() {
+        return isNeeded && isJudged;
     }
 
     private boolean isDirect() {

@@ -47,7 +47,7 @@ final class OperatorMutants {
                         "if (shown == null) {",
                         "if (!known) return true;"),
                 scenario("a node is ready before it has the TTLs", "aRestartedNodeHasAllTtlsWhenItTurnsReady")
-                        .edit("replication/Replication.java", "antiEntropy.setAwaited(readiness::needsExchange);", ""),
+                        .edit("replication/Replication.java", "readiness.needsExchange() || resync", "resync"),
                 scenario("a session ignores an absent member", "aSessionWaitsForTheStoppedNodeThatHasItsWrite")
                         .edit(SESSION, "!fetched || isAnyAbsent()", "!fetched"),
                 scenario(

@@ -57,7 +57,8 @@ final class MergedOperatorLaws {
         "104556, a restarted node pruned a session token although a member was absent",
         "200942, the same with disks",
         "200662, a touch was lost with the version that a late removal had ended",
-        "204557, a TTL that a sibling had extended outranked the touch that had replaced it"
+        "204557, a TTL that a sibling had extended outranked the touch that had replaced it",
+        "320595, a node turned fresh before it had a TTL that was shortened during its absence"
     })
     void seedsThatFailedOnce(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();
