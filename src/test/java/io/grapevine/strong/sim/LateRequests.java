@@ -40,7 +40,8 @@ final class LateRequests {
     void send(NodeProcess away, NodeProcess other) {
         Map<String, EntryWrite> abandoned = new LinkedHashMap<>();
         for (int number = 0; number < 6; number++) {
-            String key = "late/" + number;
+            // Other prefixes can be strong in a run.
+            String key = MergedClients.PREFIX + "late/" + number;
             abandoned.put(key, simulator.chance(0.7) ? put(key, "old") : remove(key));
         }
         long awayNanos = simulator.duration(2 * SECOND, 4 * SECOND);
