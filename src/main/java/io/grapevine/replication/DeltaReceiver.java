@@ -297,8 +297,7 @@ final class DeltaReceiver {
 
     /** @param known the dots that the entry has replaced, as far as the peer knew */
     void mergeEntry(Now now, Address from, VersionedEntry version, List<Dot> known, int hops) {
-        partial.forget(version.dot());
-        List<Dot> kills = entryFetcher.onArrived(version.dot(), known);
+        List<Dot> kills = entryFetcher.onArrived(version.dot(), partial.onArrived(version.dot(), known));
         replaced.onArrival(map, version, kills);
         Entry dying = hops == Disseminator.HAND_ON ? shown(kills) : null;
         // Who has sent it may not be a member yet, whose clock this node would follow.

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Entries of which some {@link Part}s have arrived. */
@@ -34,6 +35,7 @@ final class PartialEntries {
         final long sinceNanos;
         /** The bytes that have arrived, counted from 1. */
         final LongRangeSet arrived = new LongRangeSet();
+        /** What all first parts have named. An entry may be cut twice, each time with other dots that it replaces. */
         List<Dot> kills = List.of();
         /** The latest touch that a part has had. The sender may touch the entry before it repeats a part. */
         long touch;
@@ -76,7 +78,7 @@ final class PartialEntries {
         System.arraycopy(part.bytes().array(), part.bytes().from(), entry.block, part.offset(), part.bytes().length());
         entry.arrived.add(part.offset() + 1L, part.offset() + part.bytes().length());
         entry.mergeTtl(now, part);
-        entry.kills = part.offset() == 0 ? part.kills() : entry.kills;
+        entry.kills = union(entry.kills, part.kills());
         if (!entry.isWhole()) {
             return null;
         }
@@ -86,8 +88,19 @@ final class PartialEntries {
                 entry.kills, part.hops());
     }
 
-    /** Forgets an entry, because it has come in another way. */
-    void forget(Dot dot) {
+    /** Forgets an entry that has come in another way. Returns these dots and those that its parts have named. */
+    List<Dot> onArrived(Dot dot, List<Dot> kills) {
+        return union(takeKills(dot), kills);
+    }
+
+    private static List<Dot> union(List<Dot> first, List<Dot> second) {
+        if (first.isEmpty() || second.isEmpty()) {
+            return first.isEmpty() ? second : first;
+        }
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+
+    private void forget(Dot dot) {
         Partial known = partial.isEmpty() ? null : partial.remove(dot);
         heldBytes -= known == null ? 0 : known.block.length;
     }
