@@ -91,6 +91,10 @@ final class Session {
         if (watch == null) {
             return;
         }
+        // No comparison counts until a flush is repaired, and the idle time may have passed during the last one.
+        if (hasMissedChanges) {
+            repair();
+        }
         while (!isEnded.getAsBoolean() && System.nanoTime() - changedNanos < options.idleNanos()) {
             TimeUnit.NANOSECONDS.sleep(ROUND_NANOS - (System.nanoTime() - roundNanos));
             copyChanges(WAIT_MILLIS);

@@ -156,6 +156,16 @@ class TransferIT {
     }
 
     @Test
+    void importEndsAfterAFlushEvenIfAComparisonTakesLongerThanTheIdleTime() throws IOException {
+        int port = redis();
+        Keyspace source = filled(port);
+        TransferRun run = TransferRun.followingWithIdleTime("1ms", () -> source.runAll("SELECT 3; FLUSHDB"),
+                "import", url(port), "--to", NODE);
+        assertThat(run.endsWith(0)).contains("Both sides are equal");
+        assertSame(source, node);
+    }
+
+    @Test
     void theWatchOutlastsARoundOfCopyingThatIsLongerThanTheTimeout() throws Exception {
         int port = redis();
         Keyspace source = client(port);

@@ -46,7 +46,12 @@ final class TransferRun {
 
     /** Runs with {@code --follow}. The command pauses after its first copy until the changes are made, so no test depends on the idle time. */
     static TransferRun following(Runnable changes, Object... arguments) {
-        return new TransferRun(Map.of(), changes, Stream.concat(Stream.of(arguments), Stream.of("--follow", "--idle", "100ms")).toArray());
+        return followingWithIdleTime("100ms", changes, arguments);
+    }
+
+    static TransferRun followingWithIdleTime(String idle, Runnable changes, Object... arguments) {
+        Object[] words = Stream.concat(Stream.of(arguments), Stream.of("--follow", "--idle", idle)).toArray();
+        return new TransferRun(Map.of(), changes, words);
     }
 
     String output() {
