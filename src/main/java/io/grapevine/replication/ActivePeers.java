@@ -94,11 +94,7 @@ final class ActivePeers {
             }
         }
         offer(now, to, change);
-    }
-
-    /** Opens the connection that carries long entries to a peer, or keeps it open. */
-    void connect(Now now, PeerState to) {
-        if (isWaitedFor(to)) {
+        if (to.deltaQueue != null && to.deltaQueue.hasLongEntries() && isWaitedFor(to)) {
             connections.use(now, to);
         }
     }

@@ -73,6 +73,11 @@ final class DeltaItems {
         return entry.largeValue() != null ? editBytes(change) : entry.wholeBytes();
     }
 
+    /** Whether the change is a step of a value that merges. Its patch is short, and needs no connection. */
+    boolean expectsPatch(PendingChange change) {
+        return change.isTyped() && replaced.hasBase(change.kills);
+    }
+
     private static int editBytes(PendingChange change) {
         return EDIT_BYTES * (1 + change.kills.size());
     }

@@ -229,7 +229,8 @@ final class DeltaQueue {
     private void weigh(PendingChange change) {
         int contentBytes = items.contentBytes(change);
         change.weightBytes = PENDING_OVERHEAD_BYTES + contentBytes + 4 * change.kills.size();
-        change.isLong = contentBytes >= payloadBytes && !change.isLarge() && change.hops == 0 && change.tries == 0;
+        change.isLong = contentBytes >= payloadBytes && !change.isLarge() && change.hops == 0 && change.tries == 0
+                && !items.expectsPatch(change);
         longCount += change.isLong ? 1 : 0;
         queuedBytes += change.weightBytes;
         heapBytes += PENDING_HEAP_BYTES + change.key.bytes().length;
@@ -323,6 +324,11 @@ final class DeltaQueue {
                 && backoff == 0
                 && streamUntilNanos != Deadlines.NEVER
                 && now.nanos() - streamUntilNanos < 0;
+    }
+
+    /** Whether an entry waits that would go whole over the connection. */
+    boolean hasLongEntries() {
+        return longCount > 0;
     }
 
     /** Whether a delta that went over the connection has counted as lost since the last call. */

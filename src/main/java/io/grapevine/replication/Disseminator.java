@@ -90,14 +90,10 @@ final class Disseminator {
         List<Dot> kills = change.kills();
         Entry found = entry == null || entry.wholeBytes() > settings.payloadBytes() || !entry.hasKey(key) ? null : entry;
         boolean isLarge = entry != null && entry.largeValue() != null;
-        boolean isLong = entry != null && !isLarge && entry.wholeBytes() > settings.payloadBytes();
         boolean isDirect = isDirect();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending = new PendingChange(key, dot, kills, change.cause(), 0).find(found, isLarge);
             if (isDirect) {
-                if (isLong) {
-                    activePeers.connect(now, peerState);
-                }
                 activePeers.offerOwn(now, peerState, pending);
             } else {
                 activePeers.offer(now, peerState, pending);

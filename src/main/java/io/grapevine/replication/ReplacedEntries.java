@@ -117,6 +117,11 @@ final class ReplacedEntries {
                 ChunkedBytes.copyOfRange(other, otherAt, otherAt + SAMPLE_BYTES));
     }
 
+    /** Whether a patch can start from one of these entries. */
+    boolean hasBase(List<Dot> kills) {
+        return base(kills) != null;
+    }
+
     /** The oldest of these entries that is remembered. */
     private @Nullable Replaced base(List<Dot> kills) {
         for (Dot kill : kills) {
