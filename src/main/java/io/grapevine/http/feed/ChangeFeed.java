@@ -78,7 +78,7 @@ final class ChangeFeed {
         this.changes = loop.cache().changes();
         this.open = open;
         this.log = changes.follow(onChange);
-        this.staleness = new StalenessWatch(loop.service().cluster(), loop.cache().owners().leader(), log);
+        this.staleness = new StalenessWatch(loop.service().cluster()::staleness, loop.cache().owners().leader(), log);
         this.next = log.end();
         open.add(onEnd);
     }

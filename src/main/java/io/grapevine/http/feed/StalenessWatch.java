@@ -3,8 +3,8 @@ package io.grapevine.http.feed;
 import io.grapevine.cache.ChangeLog;
 import io.grapevine.cache.KeyLeader;
 import io.grapevine.cache.ReadBarrier;
-import io.grapevine.cache.admin.Cluster;
 import io.grapevine.node.Staleness;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ final class StalenessWatch {
     private static final long NEVER = Long.MAX_VALUE;
     private static final byte[] ALL_KEYS = {};
 
-    private final Cluster cluster;
+    private final Supplier<Staleness> ofNode;
     private final KeyLeader keys;
     private final ChangeLog log;
     private Staleness staleness = Staleness.FRESH;
@@ -27,8 +27,8 @@ final class StalenessWatch {
 
     private @Nullable ReadBarrier barrier;
 
-    StalenessWatch(Cluster cluster, KeyLeader keys, ChangeLog log) {
-        this.cluster = cluster;
+    StalenessWatch(Supplier<Staleness> ofNode, KeyLeader keys, ChangeLog log) {
+        this.ofNode = ofNode;
         this.keys = keys;
         this.log = log;
     }
@@ -36,13 +36,14 @@ final class StalenessWatch {
     /** Called once a second, and for each new client. */
     void check() {
         boolean wasStale = staleness.isStale();
-        staleness = cluster.staleness();
+        staleness = ofNode.get();
         if (wasStale) {
             mergedFreshFrom = log.end();
         }
         if (!keys.hasAnyWith(0, ALL_KEYS)) {
             freshFrom = 0;
-        } else if (!keys.hasLeader()) {
+        } else if (staleness.isStale() || !keys.hasLeader()) {
+            // A stale node may still count on a replaced leader, and know the new one by the next check.
             freshFrom = NEVER;
             close();
         } else if (barrier != null && barrier.isPassed()) {
@@ -60,7 +61,7 @@ final class StalenessWatch {
             return staleness.reason();
         }
         return freshFrom == NEVER && keys.hasAnyWith(0, prefix)
-                ? "this node has no leader of the strong keys, and may lack changes"
+                ? "this node has no leader of the strong keys or has not caught up with it, and may lack changes"
                 : null;
     }
 
