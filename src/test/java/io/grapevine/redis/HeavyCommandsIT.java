@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.redis.command.RedisSettings;
+import io.grapevine.testkit.NodeClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -70,7 +71,10 @@ final class HeavyCommandsIT {
 
             assertThat(client.ask("SET", "zeros", "\0".repeat(1_000_000))).isEqualTo("+OK");
             byte[] escaped = ("[\"MGET\"" + ",\"zeros\"".repeat(15) + "]").getBytes(StandardCharsets.US_ASCII);
-            assertThat(node.process.client().call("POST", "/v1/redis", escaped).statusCode()).isEqualTo(400);
+            // Each zero byte takes six in JSON, so the node has to escape the reply while it sends it.
+            NodeClient.Answer whole = node.process.client().call("POST", "/v1/redis", escaped);
+            assertThat(whole.statusCode()).isEqualTo(200);
+            assertThat(whole.body().length).isBetween(90_000_000, 90_000_100);
             for (int i = 0; i < 25; i++) {
                 client.ask("RPUSH", "escaped", "\0".repeat(1_000_000));
             }
