@@ -127,7 +127,13 @@ final class StarvedRollOutLaws {
     /** After a pause, a node is not ready until it has compared itself with the others, so the new node finds no ready member. */
     @Test
     void membersThatAreUnreadyAndSilentAreWaitedFor() {
-        History history = new History(1, false);
+        for (int seed = 1; seed <= 4; seed++) {
+            restartBesideUnreadyAndSilentNodes(seed);
+        }
+    }
+
+    private static void restartBesideUnreadyAndSilentNodes(long seed) {
+        History history = new History(seed, false);
         List<Member> others = List.copyOf(history.cluster.members.subList(1, 3));
         others.forEach(member -> member.pause(15 * SECOND));
         Member fresh = history.restart(history.cluster.members.get(0));
