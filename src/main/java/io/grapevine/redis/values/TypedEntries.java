@@ -145,13 +145,13 @@ public final class TypedEntries {
 
     /**
      * Beside the copy, the heap needs room for the frame in which peers fetch it, and for one with the original. A
-     * peer needs as much to decode it.
+     * peer needs as much to decode it, and a third share covers its collector, which cannot use the heap to its end.
      */
     private void checkRoomToCopy(TypedValue value) {
         long bytes = value.mostEncodedBytes();
         long copiedBytes = value.type() == TypedValue.Type.DOCUMENT
                 ? bytes : Math.min(bytes, (long) value.partCount() * MAX_COPIED_ELEMENT_BYTES);
-        long neededBytes = copiedBytes + 2 * bytes;
+        long neededBytes = copiedBytes + 3 * bytes;
         long freeBytes = SmallHeap.freeBytes(cache().bytes());
         if (neededBytes > freeBytes) {
             throw new UncheckedCommandException("ERR the command needs " + neededBytes + " bytes of memory to copy and"

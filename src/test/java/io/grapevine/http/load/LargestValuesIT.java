@@ -51,22 +51,26 @@ final class LargestValuesIT {
         assertThat(redis(2, "MOVE", "a", "1")).startsWith("-ERR the command needs");
         awaitOnAllNodes(":1", "EXISTS", "a", "b");
 
-        for (int i = 18; i < 26; i++) {
+        for (int i = 12; i < 26; i++) {
             redis(0, "JSON.DEL", "a", "$.f" + i);
         }
         rename();
-        awaitOnAllNodes(":18", "JSON.OBJLEN", "b");
+        awaitOnAllNodes(":12", "JSON.OBJLEN", "b");
         awaitOnAllNodes(":0", "EXISTS", "a");
         redis(0, "DEL", "b");
 
         grow(i -> List.of("HSET", "a", "f" + i, TEXT));
+        assertThat(redis(0, "RENAME", "a", "b")).startsWith("-ERR the command needs");
+        for (int i = 16; i < 26; i++) {
+            redis(0, "HDEL", "a", "f" + i);
+        }
         rename();
-        awaitOnAllNodes(":26", "HLEN", "b");
+        awaitOnAllNodes(":16", "HLEN", "b");
 
         nodes.get(2).close();
         nodes.set(2, start(directory, 2));
         nodes.get(2).awaitReady();
-        awaitOnAllNodes(":26", "HLEN", "b");
+        awaitOnAllNodes(":16", "HLEN", "b");
     }
 
     /** Adds to the key {@code a} until it has reached its limit. */
