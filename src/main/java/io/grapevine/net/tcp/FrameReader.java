@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Puts frames together from the pieces that TCP delivers. A frame is its length in four bytes, big-endian, then the
  * body.
  *
- * <p>Memory grows with the bytes that have arrived, to at most twice their number, whatever length a frame claims. A
- * body that does not begin like a frame of this cluster is refused at its first bytes.
+ * <p>Memory grows with the bytes that have arrived on the connection, to at most twice their number, whatever length a
+ * frame claims. A body that does not begin like a frame of this cluster is refused at its first bytes.
  */
 final class FrameReader {
 
@@ -26,12 +26,16 @@ final class FrameReader {
 
     private static final int LENGTH_BYTES = 4;
     private static final int FIRST_BYTES = 4_096;
+    /** Enough for a full frame of deltas, which so needs no second array on a busy connection. */
+    private static final int MAX_INITIAL_BYTES = 256 << 10;
     private static final byte[] NOTHING = {};
 
     private final Beginning beginning;
     private final int maxFrameBytes;
     /** The longest body that is accepted for the next frame. */
     private int maxBytes;
+    /** The most memory that a body gets at its first byte. It grows with each complete frame. */
+    private int initialBytes = FIRST_BYTES;
     private int lengthBytesRead;
     private int length;
     private byte @Nullable [] body;
@@ -80,6 +84,7 @@ final class FrameReader {
             }
             if (bodyBytesRead == length) {
                 byte[] frame = body;
+                initialBytes = Math.max(initialBytes, 2 * Math.min(length, MAX_INITIAL_BYTES / 2));
                 forget();
                 maxBytes = maxFrameBytes;
                 frames.accept(frame);
@@ -115,7 +120,7 @@ final class FrameReader {
         int count = Math.min(piece.length() - at, length - bodyBytesRead);
         byte[] target = arrived;
         if (bodyBytesRead + count > target.length) {
-            target = Arrays.copyOf(target, Math.min(length, Math.max(FIRST_BYTES, 2 * (bodyBytesRead + count))));
+            target = Arrays.copyOf(target, Math.min(length, Math.max(initialBytes, 2 * (bodyBytesRead + count))));
             body = target;
         }
         piece.getBytes(at, at + count, target, bodyBytesRead);

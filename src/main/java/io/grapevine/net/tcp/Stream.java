@@ -4,7 +4,6 @@ import io.grapevine.node.StreamCommand;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.Future;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
@@ -187,7 +186,8 @@ final class Stream {
         }
         int first = from == 0 ? Math.min(to, PIECE_BYTES) : 0;
         Future<Void> written = from == 0
-                ? open.write(Buffer.buffer(4 + first).appendInt(body.length).appendBytes(body, 0, first))
+                ? open.write(BufferInternal.buffer(
+                        Unpooled.wrappedBuffer(Unpooled.copyInt(body.length), Unpooled.wrappedBuffer(body, 0, first))))
                 : Future.succeededFuture();
         for (int at = from + first; at < to; at += PIECE_BYTES) {
             int count = Math.min(to - at, PIECE_BYTES);
