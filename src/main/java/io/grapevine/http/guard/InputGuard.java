@@ -19,6 +19,7 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
@@ -33,6 +34,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InputGuard {
 
+    private static final int MAX_CACHED_QUERY_LENGTH = 128;
+    private static final CheckedQuery NO_QUERY = new CheckedQuery("", List.of(), null);
+
+    /** @param unknown the first name that is no parameter of the API; null if there is none */
+    private record CheckedQuery(String text, List<Field> fields, @Nullable String unknown) {}
+
+    /** The last accepted query of each operation. Most clients always send the same one. */
+    private final IdentityHashMap<Operation, CheckedQuery> lastQueries = new IdentityHashMap<>();
     private final HttpLoop loop;
     private final LongAdder ignoredCount;
     private final ThrottledLog log;
@@ -61,8 +70,8 @@ public final class InputGuard {
         }
         // The query of a Redis command has its arguments.
         String query = route.api() == Api.REDIS ? null : RequestTarget.query(request.uri());
-        List<Field> given = query == null ? List.of() : new Query(query).fields();
-        String unknown = checkQuery(exchange, operation, given);
+        CheckedQuery checked = query == null ? NO_QUERY : checkQuery(exchange, operation, query);
+        String unknown = checked.unknown();
         if (changes && unknown != null) {
             ignoredCount.increment();
             log.report("An HTTP client sent " + describe(exchange) + " with the unknown parameter " + Quote.of(unknown)
@@ -72,7 +81,7 @@ public final class InputGuard {
             int maxBytes = loop.cache().maxValueBytes();
             loop.bodies().read(exchange, maxBytes, describe(exchange) + " takes no body", body ->
                     exchange.runGuarded(() -> {
-                        checkUnusedBody(exchange, operation, given, body);
+                        checkUnusedBody(exchange, operation, checked.fields(), body);
                         exchange.memory().hold(0);
                         accepted.run();
                     }));
@@ -93,9 +102,13 @@ public final class InputGuard {
         }
     }
 
-    /** Returns the first name that is no parameter of the API; null if there is none. */
-    private static @Nullable String checkQuery(HttpExchange exchange, Operation operation, List<Field> given)
+    private CheckedQuery checkQuery(HttpExchange exchange, Operation operation, String query)
             throws BadRequestException {
+        CheckedQuery last = lastQueries.getOrDefault(operation, NO_QUERY);
+        if (last.text().equals(query)) {
+            return last;
+        }
+        List<Field> given = new Query(query).fields();
         String unknown = null;
         for (Field field : given) {
             Parameter parameter = Parameter.resembling(field.name());
@@ -106,7 +119,11 @@ public final class InputGuard {
                         + Quote.of(field.name()) + ", so nothing was done; allowed: " + allowed(operation));
             }
         }
-        return unknown;
+        CheckedQuery checked = new CheckedQuery(query, given, unknown);
+        if (query.length() <= MAX_CACHED_QUERY_LENGTH) {
+            lastQueries.put(operation, checked);
+        }
+        return checked;
     }
 
     private static boolean isObeyed(Operation operation, Parameter parameter, Field field) {
