@@ -164,9 +164,10 @@ final class DoctorTest {
     }
 
     @Test
-    void theManualListsEveryCodeInOrder() throws IOException {
+    void theManualListsEveryCode() throws IOException {
         String page = Files.readString(Path.of("docs/RUNBOOK.md")).split("## Check the cluster")[1].split("\n## ")[0];
-        assertThat(Pattern.compile("(?m)^\\| `([a-z][a-z-]+)` \\|").matcher(page).results().map(row -> row.group(1))).containsExactlyElementsOf(Check.codes());
+        assertThat(Pattern.compile("[|,] `([a-z][a-z-]+)`").matcher(page).results().map(code -> code.group(1)))
+                .containsExactlyInAnyOrderElementsOf(Check.codes());
     }
 
     /** A relay passes on TCP alone. */

@@ -27,7 +27,7 @@ class ChangesInBrowserIT {
 
     private static final String TOPIC = "changes in a browser";
 
-    /** The example in docs/HTTP.md, with reports. */
+    /** Mirrors a prefix with EventSource, and reports what it has. */
     private static final String PAGE = """
             <!doctype html>
             <script>
