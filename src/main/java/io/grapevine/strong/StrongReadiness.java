@@ -129,8 +129,8 @@ final class StrongReadiness {
         return isBehind || needsDisk(own) && !replica.hasStored(wanted) ? CATCHING_UP
                 : !replica.votes() && shouldVote(own.self(), view) ? "it is joining the voters of strong keys"
                 : view.problem().isEmpty() && !state.prefixes().active().containsAll(own.prefixes())
-                ? "its strong prefixes are not in force yet"
-                : !state.atomic().isReadyIn(view.group()) ? "the log is taking over the atomic keys"
+                ? "its prefixes of strong keys have not taken effect yet"
+                : !state.atomic().isReadyIn(view.group()) ? "atomic keys are being moved into the log of strong keys"
                 : null;
     }
 

@@ -156,7 +156,7 @@ final class Doctor {
             if (offsetMillis > MAX_CLOCK_OFFSET_MILLIS) {
                 findings.add(new Finding(Check.CLOCKS_DIFFER, List.of(name),
                         "The clock is " + Math.round(offsetMillis / 1e3) + " s " + (aheadMillis > 0 ? "ahead of" : "behind") + " that of " + median.getKey()
-                                + ", so the wrong one of two concurrent writes can win.",
+                                + ", so the earlier of two concurrent writes can win.",
                         "Synchronize the clocks of all machines with NTP."));
             }
         });

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         headerHeading = "Example: grapevine export dump.rdb%n%n",
-        description = {"Copies the keys and functions of the cluster to a Redis, or to a file.", "redis-server opens that file as its dump.rdb."},
+        description = {"Copies keys and functions to Redis or an RDB file.", "redis-server opens that file as its dump.rdb."},
         footer = {"", TransferCommand.URLS, "", "Exit status: 0 the destination has all keys, 1 it does not."})
 final class ExportCommand extends TransferCommand {
 

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         headerHeading = "Example: grapevine import redis://10.0.0.7:6379 --follow%n%n",
-        description = {"Copies the keys and functions of a Redis or of a dump.rdb to the cluster.",
+        description = {"Copies keys and functions from Redis or an RDB file.",
                 "It first reports incompatibilities, and compares both sides at the end."},
         footer = {"", TransferCommand.URLS, "", "Exit status: 0 both sides are equal, 1 they are not, or --check has found a problem."})
 final class ImportCommand extends TransferCommand {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "patch", headerHeading = "Example: grapevine patch cart/7 '{\"coupon\":\"MAY\"}'%n%n",
-        description = {"Changes fields of a JSON value, and leaves all others.",
+        description = {"Changes fields of a JSON value, and keeps the others.",
                 "A patch is an object with the new fields, in which null removes a field (RFC 7396),"
                 + " or an array of operations (RFC 6902)."})
 final class PatchCommand extends NodeCommand {

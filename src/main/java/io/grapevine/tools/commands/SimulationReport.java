@@ -118,7 +118,7 @@ final class SimulationReport {
         }
         out.println();
         out.println("Violated at " + seconds(violation.atNanos()) + ", seed " + outcome.seed() + ": "
-                + violation.invariant());
+                + InvariantWording.of(violation.invariant()));
         out.println("  " + violation.text());
         out.println();
         out.println("Last events before it:");

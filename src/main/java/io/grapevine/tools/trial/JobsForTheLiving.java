@@ -17,7 +17,7 @@ final class JobsForTheLiving extends Judge {
         checked();
         if (!isThere) {
             troubles.askLater(call.node(), call.node(), goneNanos, call.endedNanos(), () -> fault(String.format(Locale.ROOT,
-                    "%s brought a job to %s, and %s found nothing: the job went to a worker that had been gone for %.1f s", call.client(), call.node(), call.command(),
+                    "%s enqueued a job at %s, and %s found nothing: the job went to a worker that had been gone for %.1f s", call.client(), call.node(), call.command(),
                     (call.beganNanos() - goneNanos) / 1e9)));
         }
     }

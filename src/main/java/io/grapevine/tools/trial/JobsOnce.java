@@ -58,7 +58,7 @@ final class JobsOnce extends Judge {
         }
         if (!isNew && (before == null || !troubles.canLose(queue, before - NothingUndone.SPREAD_NANOS, before))) {
             fault(call.client() + " took " + job + " from " + queue + " at " + call.node() + ", "
-                    + (before == null ? "which nobody had brought" : "which somebody had taken " + (call.endedNanos() - before) / 1_000_000 + " ms before"));
+                    + (before == null ? "which nobody had enqueued" : "which a worker had taken " + (call.endedNanos() - before) / 1_000_000 + " ms before"));
         }
     }
 

@@ -34,6 +34,6 @@ final class NobodyWaits extends Judge {
         // A node that is told to stop ends quiet connections first, and a client may send its next command at that moment. And a node that has lost its lease on keys with one
         // writer ends connections whose answers may be wrong: because it stood still itself, or did not reach the others.
         troubles.askLater(sentNanos - LEASE_NANOS, System.nanoTime() + Troubles.SEEN_NANOS,
-                () -> fault(client + " sent " + command + " to " + node + ", and in place of the answer the connection ended: " + reason));
+                () -> fault(client + " sent " + command + " to " + node + ", and the connection ended without a response: " + reason));
     }
 }

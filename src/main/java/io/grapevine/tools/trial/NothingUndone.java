@@ -28,7 +28,7 @@ final class NothingUndone extends Judge {
         // A node that is killed takes with it what no other one could hear of.
         if (!troubles.canLose(left.key().name(), written, written + SPREAD_NANOS) && !troubles.wasFull(written, System.nanoTime())) {
             fault(left.key().name() + ": at the end, " + node + " shows " + Reply.shown(got) + " instead of " + Reply.shown(left.expected()) + ", which " + writer
-                    + " had answered");
+                    + " had acknowledged");
         }
     }
 }

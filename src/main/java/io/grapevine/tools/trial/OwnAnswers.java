@@ -21,7 +21,7 @@ final class OwnAnswers extends Judge {
         }
         Matcher other = CLIENT.matcher(reply.toString());
         fault(client + " sent " + command + " to " + node + " and got " + reply
-                + (other.find() && !other.group().equals(client) ? ", which is of the client " + other.group() : "") + "; allowed: " + command.allowed());
+                + (other.find() && !other.group().equals(client) ? ", which belongs to client " + other.group() : "") + "; allowed: " + command.allowed());
         return false;
     }
 

@@ -20,7 +20,7 @@ final class RetriesAreSafe extends Judge {
         checked();
         if (status < 300 || isShown) {
             fault(key + ": " + node + " has answered a write past its deadline with " + status
-                    + (isShown ? ", and has made it" : ""));
+                    + (isShown ? ", and has applied it" : ""));
         }
     }
 

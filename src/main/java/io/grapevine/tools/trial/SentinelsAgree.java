@@ -35,7 +35,7 @@ final class SentinelsAgree extends Judge {
                 if (new HashSet<>(named.values()).size() == 1 && !named.containsValue("")) {
                     agreedNanos = now;
                 } else if (now - agreedNanos > SWITCH_NANOS) {
-                    troubles.askLater(agreedNanos, now, () -> fault("for seconds, the sentinels have named " + named));
+                    troubles.askLater(agreedNanos, now, () -> fault("the sentinels kept disagreeing: " + named));
                     agreedNanos = now;
                 }
                 Thread.sleep(EVERY_MILLIS);

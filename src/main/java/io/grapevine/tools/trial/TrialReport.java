@@ -22,12 +22,13 @@ public final class TrialReport {
     public static List<String> lines(TrialResult result) {
         List<String> lines = new ArrayList<>();
         for (Verdict verdict : result.verdicts()) {
+            String guarantee = GuaranteeWording.of(verdict.promise());
             if (verdict.faults() > 0) {
-                lines.add("BROKEN  " + verdict.promise() + ": " + (verdict.faults() == 1 ? "once" : verdict.faults() + " times") + " in " + verdict.checks() + " checks"
+                lines.add("BROKEN  " + guarantee + ": " + (verdict.faults() == 1 ? "once" : verdict.faults() + " times") + " in " + verdict.checks() + " checks"
                         + ", first noticed at " + verdict.firstFault());
                 verdict.texts().stream().limit(SHOWN).forEach(text -> lines.add("          " + text));
             } else if (verdict.checks() > 0) {
-                lines.add("held    " + verdict.promise() + " (" + verdict.checks() + " checks)");
+                lines.add("held    " + guarantee + " (" + verdict.checks() + " checks)");
             }
         }
         lines.add("");
@@ -42,7 +43,7 @@ public final class TrialReport {
         if (result.excused() > 0) {
             lines.add(result.excused() + " anomalies were allowed because a node was unresponsive or cut off.");
         }
-        result.problems().forEach(problem -> lines.add("Left out: " + problem + "."));
+        result.problems().forEach(problem -> lines.add("Skipped: " + problem + "."));
         result.notRemoved().forEach(prefix -> lines.add("Keys that begin with " + prefix + " could not be removed."));
         return lines;
     }

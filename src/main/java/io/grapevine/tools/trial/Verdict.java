@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether a promise held.
  *
- * @param promise in plain words
+ * @param promise its name, which programs read in the JSON report
  * @param checks how often it was looked at; 0 if the cluster does not have what it is about
  * @param faults how often it was broken
  * @param texts the first faults: what was asked where and when, and what came

@@ -79,7 +79,7 @@ final class SimulateCommandTest {
         String[] given = {"--nodes", "3", "--writes", "50", "--delay", "5ms", "--max-spread", "1ms", "--seeds", "3", "--seed=5"};
         assertThat(simulate(given)).isEqualTo(1);
         String report = out.toString();
-        assertThat(report).contains("seed 5: a write is everywhere in time", "Last events before it:", "n0#");
+        assertThat(report).contains("seed 5: a write reaches all nodes within --max-spread", "Last events before it:", "n0#");
         String replay = report.lines().filter(line -> line.startsWith("Repeat with: ")).findFirst().orElseThrow();
         assertThat(replay).isEqualTo("Repeat with: " + REPLAY
                 + "--nodes 3 --writes 50 --delay 5ms --max-spread 1ms --seed 5");

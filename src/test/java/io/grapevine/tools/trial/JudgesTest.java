@@ -145,7 +145,7 @@ final class JudgesTest {
         assertThat(judge.accepts(command, ONE, "c1", Reply.error("LOADING it starts"))).isTrue();
         assertThat(verdict(judge).faults()).isZero();
         assertThat(judge.accepts(command, ONE, "c1", Reply.text("c2.7"))).isFalse();
-        assertThat(verdict(judge).texts()).containsExactly("c1 sent ECHO c1.7 to node-1 and got c2.7, which is of the client c2; allowed: c1.7");
+        assertThat(verdict(judge).texts()).containsExactly("c1 sent ECHO c1.7 to node-1 and got c2.7, which belongs to client c2; allowed: c1.7");
     }
 
     @Test
@@ -153,7 +153,7 @@ final class JudgesTest {
         NobodyWaits judge = new NobodyWaits(troubles);
         Command command = Command.exactly(Reply.OK, "SET", "key", "value");
         judge.onBroken(command, ONE, "c1", past, "closed");
-        assertThat(verdict(judge).texts()).containsExactly("c1 sent SET key value to node-1, and in place of the answer the connection ended: closed");
+        assertThat(verdict(judge).texts()).containsExactly("c1 sent SET key value to node-1, and the connection ended without a response: closed");
         judge.onLate(command, TWO, "c1", past);
         assertThat(verdict(judge).texts().get(1)).startsWith("c1 got no answer to SET key value from node-2, which answered others, for 6");
     }
@@ -176,7 +176,7 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).isZero();
         judge.onSeen(key, call(TWO, 2), "key=2", "key=1", false);
         assertThat(verdict(judge).texts())
-                .containsExactly("key: c1 asked node-2 with GET key and got 1 instead of 2. node-1 had answered the last write, which was sent 2.0 ms before");
+                .containsExactly("key: c1 asked node-2 with GET key and got 1 instead of 2. node-1 had acknowledged the last write, which was sent 2.0 ms before");
         assertThat(key.isLost()).isTrue();
     }
 
@@ -202,7 +202,7 @@ final class JudgesTest {
         judge.onSeen(left, TWO, "key=2");
         assertThat(verdict(judge).faults()).isZero();
         judge.onSeen(left, TWO, "key=1");
-        assertThat(verdict(judge).texts()).containsExactly("key: at the end, node-2 shows key=1 instead of key=2, which node-1 had answered");
+        assertThat(verdict(judge).texts()).containsExactly("key: at the end, node-2 shows key=1 instead of key=2, which node-1 had acknowledged");
         troubles.add(TWO, past, past + SECOND);
         judge.onSeen(left, TWO, "key=1");
         assertThat(verdict(judge).faults()).isEqualTo(1);
@@ -235,7 +235,7 @@ final class JudgesTest {
         judge.onTaken(call(ONE, 2_000), past, true);
         assertThat(verdict(judge).faults()).isZero();
         judge.onTaken(call(ONE, 2_000), past, false);
-        assertThat(verdict(judge).texts()).containsExactly("c1 brought a job to node-1, and GET key found nothing: the job went to a worker that had been gone for 2.0 s");
+        assertThat(verdict(judge).texts()).containsExactly("c1 enqueued a job at node-1, and GET key found nothing: the job went to a worker that had been gone for 2.0 s");
     }
 
     @Test
@@ -251,7 +251,7 @@ final class JudgesTest {
         assertThat(verdict(judge).faults()).isZero();
         judge.onTaken("queue", "job-1", call(TWO, 20));
         judge.onEnd("queue", List.of());
-        assertThat(verdict(judge).texts()).hasSize(2).contains("c1 took job-1 from queue at node-2, which somebody had taken 10 ms before")
+        assertThat(verdict(judge).texts()).hasSize(2).contains("c1 took job-1 from queue at node-2, which a worker had taken 10 ms before")
                 .anyMatch(text -> text.matches("2 jobs of queue are lost, among them job-[23]; at most 1 went to workers that hung up"));
     }
 
