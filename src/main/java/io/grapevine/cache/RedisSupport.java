@@ -41,4 +41,9 @@ public final class RedisSupport {
     public static CursorScan scanHashSlot(ByteKeyCache cache, HashSlotIndex index, int database, int hashSlot) {
         return new CursorScan(cache, index, database, hashSlot);
     }
+
+    /** Reports that the running step has copied a value to another key, and has then removed the old key. */
+    public static void onMoved(ByteKeyCache cache, byte[] from, byte[] to) {
+        cache.driver().run((node, now) -> node.writes().onMoved(now, cache.key(from), cache.key(to)));
+    }
 }

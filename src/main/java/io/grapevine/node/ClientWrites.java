@@ -105,6 +105,13 @@ public final class ClientWrites {
         return shown;
     }
 
+    /** Keeps the removal of a renamed key from reaching the peers before its value: {@code OutgoingWrites.onMoved}. */
+    public void onMoved(Now now, Key from, Key to) {
+        if (!map.isStrong(from) && !map.isStrong(to)) {
+            seams.target.whenReleased(now, later -> replication.writes().onMoved(later, from, to));
+        }
+    }
+
     /** Writes an entry that only this node shows: {@code LocalEntries.put}. */
     public @Nullable Entry putLocal(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         if (memory.mustShrink()) {

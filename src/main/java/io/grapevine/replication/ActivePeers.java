@@ -136,6 +136,15 @@ final class ActivePeers {
         scheduleSend(to);
     }
 
+    /** Some {@link PendingMoves} have ended, so their removals may leave. */
+    void resumeWithheld() {
+        for (PeerState peerState : unacknowledged) {
+            if (peerState.deltaQueue != null && peerState.deltaQueue.resumeWithheld()) {
+                scheduleSend(peerState);
+            }
+        }
+    }
+
     /** A delta came that has to be acknowledged. */
     void onDelta(Now now, PeerState from, Delta delta) {
         AckTracker ackTracker = from.ackTracker;

@@ -93,8 +93,11 @@ final class DeltaQueue {
     private final RttEstimator roundTrip;
     private final DeltaItems items;
     private final FetchedEntries fetched;
+    private final PendingMoves moves;
 
     private final LinkedHashMap<Key, PendingChange> pending = new LinkedHashMap<>();
+    /** The changes whose turn has come, but which wait for {@link PendingMoves}. */
+    private final LinkedHashMap<Key, PendingChange> withheld = new LinkedHashMap<>();
     private final MessageLane messages = new MessageLane(pending);
     /** What is left of an entry that is sent in parts, ahead of all other changes. */
     private final ArrayDeque<PendingPart> parts = new ArrayDeque<>();
@@ -163,7 +166,8 @@ final class DeltaQueue {
      * @param fetched waits for entries that were announced
      */
     DeltaQueue(Origin peer, int session, int payloadBytes, OrMap map, ReplicationCounters counters, RttEstimator overallRtt, DeltaItems items,
-            FetchedEntries fetched) {
+            FetchedEntries fetched, PendingMoves moves) {
+        this.moves = moves;
         this.fetched = fetched;
         this.peer = peer;
         this.session = session;
@@ -219,6 +223,36 @@ final class DeltaQueue {
         messages.onQueued(change);
         weigh(change);
         return true;
+    }
+
+    /** Queues a change again that the peer has not received. */
+    private void requeue(PendingChange change) {
+        PendingChange newer = pending.get(change.key);
+        if (newer == null) {
+            enqueue(change);
+        } else {
+            onTaken(newer);
+            newer.addLost(change);
+            weigh(newer);
+        }
+    }
+
+    private void withhold(PendingChange change) {
+        PendingChange first = withheld.putIfAbsent(change.key, change);
+        if (first != null) {
+            first.addLost(change);
+        }
+    }
+
+    /** Queues the withheld changes whose moves have ended. Returns whether there were any. */
+    boolean resumeWithheld() {
+        return withheld.values().removeIf(change -> {
+            boolean isFree = !moves.withholds(change.key.hash());
+            if (isFree) {
+                requeue(change);
+            }
+            return isFree;
+        });
     }
 
     private void lose(PendingChange change) {
@@ -419,6 +453,12 @@ final class DeltaQueue {
         Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
+            if (moves.withholds(change.key.hash())) {
+                changes.remove();
+                onTaken(change);
+                withhold(change);
+                continue;
+            }
             Item item = items.item(now, change);
             if (item instanceof Part whole) {
                 changes.remove();
@@ -567,6 +607,7 @@ final class DeltaQueue {
         inFlightChanges = 0;
         streamWindow.clear();
         pending.clear();
+        withheld.clear();
         messages.clear();
         parts.clear();
         queuedBytes = 0;
@@ -651,14 +692,7 @@ final class DeltaQueue {
                 lose(change);
                 continue;
             }
-            PendingChange newer = pending.get(change.key);
-            if (newer == null) {
-                enqueue(change);
-            } else {
-                onTaken(newer);
-                newer.addLost(change);
-                weigh(newer);
-            }
+            requeue(change);
         }
     }
 
@@ -686,14 +720,19 @@ final class DeltaQueue {
 
     /** The changes that wait or are in flight. */
     Stream<PendingChange> queued() {
+        Stream<PendingChange> waiting = Stream.concat(withheld.values().stream(), pending.values().stream());
         return Stream.concat(inFlight.values().stream().flatMap(sent -> sent.changes.stream()),
-                Stream.concat(parts.stream().map(PendingPart::change), pending.values().stream()));
+                Stream.concat(parts.stream().map(PendingPart::change), waiting));
     }
 
     /** The dots of a key that have died here, and whose end the peer has not acknowledged. */
     List<Dot> unacknowledgedKills(Key key) {
         PendingChange waiting = pending.get(key);
         List<Dot> kills = new ArrayList<>(waiting == null ? List.of() : waiting.kills);
+        PendingChange held = withheld.get(key);
+        if (held != null) {
+            kills.addAll(held.kills);
+        }
         for (SentDelta sent : inFlight.values()) {
             for (PendingChange change : sent.changes) {
                 if (change.key.equals(key)) {
@@ -735,7 +774,7 @@ final class DeltaQueue {
 
     /** Whether nothing waits or is in flight. */
     boolean isIdle() {
-        return pending.isEmpty() && parts.isEmpty() && inFlight.isEmpty();
+        return pending.isEmpty() && parts.isEmpty() && inFlight.isEmpty() && withheld.isEmpty();
     }
 
     /** Whether the peer has not acknowledged anything for long. It must not slow down writers then. */
@@ -757,7 +796,7 @@ final class DeltaQueue {
 
     /** How many changes wait, are in flight, or were dropped since the peer last reported what it has. */
     long unacknowledgedCount() {
-        return pending.size() + inFlightChanges + lostCount;
+        return pending.size() + withheld.size() + inFlightChanges + lostCount;
     }
 
     /**

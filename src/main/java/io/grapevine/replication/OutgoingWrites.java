@@ -31,6 +31,7 @@ public final class OutgoingWrites {
     private final ReplacedLargeEntries replacedLarge;
     private final SparedEntries spared;
     private final Evictor evictor;
+    private final PendingMoves moves;
     private final LateWrites late;
     private BiConsumer<Now, Entry> mergedListener = (now, version) -> {};
 
@@ -45,7 +46,8 @@ public final class OutgoingWrites {
             ReplacedEntries replaced,
             ReplacedLargeEntries replacedLarge,
             SparedEntries spared,
-            Evictor evictor) {
+            Evictor evictor,
+            PendingMoves moves) {
         this.replication = replication;
         this.settings = settings;
         this.map = map;
@@ -57,6 +59,7 @@ public final class OutgoingWrites {
         this.replacedLarge = replacedLarge;
         this.spared = spared;
         this.evictor = evictor;
+        this.moves = moves;
         late = new LateWrites(map);
     }
 
@@ -69,6 +72,7 @@ public final class OutgoingWrites {
             recentDots.add(now, entry.origin(), entry.number());
             spared.onWritten(now, entry);
             evictor.onOwnWrite(entry);
+            moves.onOwnWrite(entry);
             if (entry.kind() == EntryKind.TYPED) {
                 late.onChanged(entry.keyHash());
             }
@@ -93,6 +97,14 @@ public final class OutgoingWrites {
             replaced.add(old);
         } else {
             replacedLarge.add(now, old, by);
+        }
+    }
+
+    /** A client has just written the value of one key to another, and removed the first: {@link PendingMoves}. */
+    public void onMoved(Now now, Key from, Key to) {
+        Entry target = map.live(to);
+        if (target != null && map.peek(from, now.nanos()) == null) {
+            moves.add(now, from.hash(), target.dot());
         }
     }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Answers {@link Pull} requests: says of each dot whether it is live, dead or unknown on this node, and sends the live entries.
  *
  * <p>"Unknown" never means dead. The size of an answer is bounded: dots for which there was no space get no answer, and the
- * client asks again.
+ * client asks again. A tombstone that {@link PendingMoves} withholds is reported as unknown.
  */
 final class PullServer {
 
@@ -37,13 +37,16 @@ final class PullServer {
     private final OrMap map;
     private final RecentDots recentDots;
     private final ReplacedLargeEntries replaced;
+    private final PendingMoves moves;
     private final ReplicationOutput wire;
     private final int payloadBytes;
 
-    PullServer(OrMap map, RecentDots recentDots, ReplacedLargeEntries replaced, ReplicationOutput wire, int payloadBytes) {
+    PullServer(OrMap map, RecentDots recentDots, ReplacedLargeEntries replaced, PendingMoves moves,
+            ReplicationOutput wire, int payloadBytes) {
         this.map = map;
         this.recentDots = recentDots;
         this.replaced = replaced;
+        this.moves = moves;
         this.wire = wire;
         this.payloadBytes = payloadBytes;
     }
@@ -93,7 +96,7 @@ final class PullServer {
                 Dot dot = new Dot(dots.get(at).origin(), number);
                 Entry entry = entry(now, dot, byDatagram);
                 int size = DOT_BYTES;
-                if (entry != null) {
+                if (entry != null && !(entry.isEmptied() && moves.withholds(entry.keyHash()))) {
                     VersionedEntry version = entry.version(now);
                     Edit edit = byDatagram ? null : replaced.edits().edit(map, entry, version, have);
                     // To know the exact size of a large value, it would have to be written out.

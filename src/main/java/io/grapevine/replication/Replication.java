@@ -70,6 +70,7 @@ public final class Replication {
 
     // Deltas
     private final OutgoingWrites writes;
+    private final PendingMoves moves;
     private final Disseminator disseminator;
     private final ActivePeers activePeers;
     private final PeerConnections connections;
@@ -134,8 +135,10 @@ public final class Replication {
         recentDots = new RecentDots(map, wire, payloadBytes);
         replaced = new ReplacedEntries(payloadBytes);
         replacedLarge = new ReplacedLargeEntries(settings.maxBytes());
+        CopyQueries copies = new CopyQueries(peerTable);
+        moves = new PendingMoves(map, peerTable, copies);
         writes = new OutgoingWrites(this, settings, map, peerTable, activePeers, disseminator, recentDots, replaced,
-                replacedLarge, spared, evictor);
+                replacedLarge, spared, evictor, moves);
         lags = new LagTracker(map, settings.intervalNanos());
         backlog = new Backlog(settings, map, peerTable, regions, lags, this::streamWindowBytes);
 
@@ -146,7 +149,7 @@ public final class Replication {
                 map, replaced, replacedLarge, recentDots, entryFetcher, disseminator, wire, writes::onArrival);
         entryFetcher.setDeltaReceiver(deltaReceiver);
         deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor);
-        pullServer = new PullServer(map, recentDots, replacedLarge, wire, payloadBytes);
+        pullServer = new PullServer(map, recentDots, replacedLarge, moves, wire, payloadBytes);
         streamServer = new StreamServer(map, wire, pullServer);
 
         requiredExchanges = new RequiredExchanges(settings, map);
@@ -175,7 +178,6 @@ public final class Replication {
         expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);
         handover = new TouchHandover(map, peerTable, wire, payloadBytes);
         drainCheck = new DrainCheck(map, peerTable, wire);
-        CopyQueries copies = new CopyQueries(peerTable);
         fetched = new FetchedEntries(copies, peerTable);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor,
                 readiness::isReady, gossip::membersHash, peer -> roundTrips.applyAsLong(peer));
@@ -184,7 +186,7 @@ public final class Replication {
 
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge);
-        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched)
+        return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched, moves)
                 .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare))
                 .limitStream(this::streamWindowBytes);
     }
@@ -444,6 +446,9 @@ public final class Replication {
         antiEntropy.advance(now);
         gossip.flush(now);
         fetched.advance(map);
+        if (moves.advance(now)) {
+            activePeers.resumeWithheld();
+        }
         entryFetcher.flush(now);
         disseminator.flushAnnouncements(now);
     }

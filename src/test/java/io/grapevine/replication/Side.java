@@ -53,6 +53,7 @@ final class Side {
     final StreamServer serving;
     final DigestServer comparing;
     final TouchRepair touches;
+    private final PendingMoves moves;
     private final int payloadBytes;
     private long lastStream = -1;
 
@@ -75,6 +76,7 @@ final class Side {
                 evictsTtlFirst ? EvictionMode.TTL_FIRST : EvictionMode.ALL_KEYS);
         wire = new ReplicationOutput(() -> lastStream += 2, counters);
         peerTable = new PeerTable(random);
+        moves = new PendingMoves(map, peerTable, new CopyQueries(peerTable));
         regions = new Regions(map, peerTable, NOW);
         talks = new ActivePeers(this::deltaQueue, new PeerConnections(wire), counters);
         replaced = new ReplacedEntries(payloadBytes);
@@ -86,7 +88,7 @@ final class Side {
         fetches = new EntryFetcher(pulls, counters, payloadBytes, overallRtt, () -> peerTable.all().stream().map(PeerSummary::peer).toList());
         intake = new DeltaReceiver(map, replaced, replacedLarge, births, fetches, disseminator, wire, (now, arrived) -> false);
         fetches.setDeltaReceiver(intake);
-        donor = new PullServer(map, births, replacedLarge, wire, payloadBytes);
+        donor = new PullServer(map, births, replacedLarge, moves, wire, payloadBytes);
         serving = new StreamServer(map, wire, donor);
         comparing = new DigestServer(map, wire, payloadBytes);
         touches = new TouchRepair(comparing, disseminator, wire);
@@ -111,7 +113,8 @@ final class Side {
 
     DeltaQueue deltaQueue(Origin to) {
         return new DeltaQueue(to, 7, payloadBytes, map, counters, overallRtt,
-                new DeltaItems(payloadBytes, map, replaced, replacedLarge), new FetchedEntries(new CopyQueries(peerTable), peerTable));
+                new DeltaItems(payloadBytes, map, replaced, replacedLarge),
+                new FetchedEntries(new CopyQueries(peerTable), peerTable), moves);
     }
 
     PeerState peerState(int number) {

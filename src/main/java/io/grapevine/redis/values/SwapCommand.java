@@ -129,8 +129,15 @@ public final class SwapCommand {
             }
         }
         pairs.forEach((key, pair) -> {
-            put(client, ByteKeyCache.address(second, key), pair.first);
-            put(client, ByteKeyCache.address(first, key), pair.second);
+            byte[] inFirst = ByteKeyCache.address(first, key);
+            byte[] inSecond = ByteKeyCache.address(second, key);
+            put(client, inSecond, pair.first);
+            put(client, inFirst, pair.second);
+            if (pair.second == null) {
+                RedisSupport.onMoved(entries.cache(), inFirst, inSecond);
+            } else if (pair.first == null) {
+                RedisSupport.onMoved(entries.cache(), inSecond, inFirst);
+            }
         });
         return null;
     }

@@ -2,6 +2,7 @@ package io.grapevine.redis.values;
 
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.RedisSupport;
 import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.TypedValues;
 import io.grapevine.cache.WriteOptions;
@@ -141,6 +142,7 @@ public final class TypedEntries {
             write(Entries.writesOf(client), () -> values.move(from, to, value, entry.ttlNanos()));
         }
         entries.remove(client, from);
+        RedisSupport.onMoved(cache(), from, to);
     }
 
     /**

@@ -1,0 +1,138 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static io.grapevine.strong.sim.Stories.call;
+import static io.grapevine.strong.sim.Stories.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.strong.sim.Network.Protocol;
+import io.grapevine.testkit.Slow;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A merged value that node 1 renames outlives that node, under its old name or its new one. */
+@Slow
+final class RenameScenario {
+
+    /** Too long for datagrams, so it does not reach the peers while TCP is blocked. */
+    private static final String LARGE = "v".repeat(300_000);
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RENAME a b",
+                "RENAMENX a b",
+                "MOVE a 1",
+                "SWAPDB 0 1",
+                "RENAME a b;DEL a",
+                "MULTI;RENAME a b;RENAME b c;EXEC",
+                "EVAL redis.call('RENAME',KEYS[1],KEYS[2]) 2 a b"
+            })
+    void thePeersKeepTheOldNameIfTheValueNeverArrives(String commands) {
+        withValue(LARGE, run -> {
+            blockStreams(run);
+            send(run, commands);
+            assertThat(call(run, 1, "EXISTS a")).isEqualTo(":0");
+            crashAndExpectOldName(run);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 30, 90})
+    void repairAfterAPartitionDoesNotBringTheRemovalAlone(int seconds) {
+        withValue(LARGE, run -> {
+            Stories.cutOff(run, 1);
+            run.simulator.run(seconds * SECOND / 4);
+            send(run, "RENAME a b");
+            run.simulator.run(seconds * SECOND);
+            run.faults.reconnect();
+            blockStreams(run);
+            crashAndExpectOldName(run);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 30, 90})
+    void theRemovalFollowsWhenAPartitionHasHealed(int seconds) {
+        withValue(LARGE, run -> {
+            Stories.cutOff(run, 1);
+            send(run, "RENAME a b");
+            run.simulator.run(seconds * SECOND);
+            run.faults.reconnect();
+            run.await("the nodes differ", () -> areEqual(run), run.cluster::describe);
+            assertThat(names(run, 2)).containsExactly("b");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RENAME a b",
+                "RENAME a b;RENAME b c",
+                "RENAME a b;RENAME b a",
+                "RENAME a b;RENAME b a;DEL a",
+                "RENAME a b;DEL b",
+                "RENAME a b;PEXPIRE b 1",
+                "RENAME a b;SADD a new",
+                "SET b other;RENAME a c;RENAME b a;RENAME c b"
+            })
+    void theReplyIsQuickAndAllNodesThenShowTheResult(String commands) {
+        for (String value : List.of("small", LARGE)) {
+            withValue(value, run -> {
+                long startNanos = run.simulator.nanos();
+                send(run, "MULTI;" + commands + ";EXEC");
+                assertThat(run.simulator.nanos() - startNanos).isLessThan(200 * MILLI);
+                assertThat(names(run, 2)).isEqualTo(names(run, 3)).isEqualTo(names(run, 1));
+            });
+        }
+    }
+
+    /** The removal of a string is a dead dot, and that of a hash is a tombstone. */
+    private static void withValue(String value, Consumer<Run> steps) {
+        for (String write : List.of("SET a ", "HSET a field ")) {
+            Stories.simulate(3, true, run -> {
+                run.cluster.cacheBytes = 64 << 20;
+                Stories.start(run);
+                call(run, 2, write + value);
+                run.await("the nodes differ", () -> areEqual(run), run.cluster::describe);
+                steps.accept(run);
+            });
+        }
+    }
+
+    private static void blockStreams(Run run) {
+        run.faults.partition(Stories.machines(run, 1), EnumSet.of(Protocol.TCP), 600 * SECOND);
+    }
+
+    private static void crashAndExpectOldName(Run run) {
+        // Leave time for anti-entropy.
+        run.simulator.run(10 * SECOND);
+        run.faults.powerOff(node(run, 1));
+        run.simulator.run(10 * SECOND);
+        assertThat(names(run, 2)).containsExactly("a");
+        assertThat(names(run, 3)).containsExactly("a");
+    }
+
+    private static void send(Run run, String commands) {
+        List<Operation> operations = Stream.of(commands.split(";", -1))
+                .map(words -> new Operation(Workload.UNCHECKED, (Object[]) words.split(" ", -1)))
+                .toList();
+        assertThat(run.clients.call(node(run, 1), operations)).noneMatch(Operation::hasErrorReply);
+    }
+
+    private static List<String> names(Run run, int number) {
+        return Stream.of("a", "b", "c")
+                .filter(key -> call(run, number, "EXISTS " + key).equals(":1"))
+                .toList();
+    }
+
+    private static boolean areEqual(Run run) {
+        long digest = node(run, 1).driver().map().digest();
+        return run.cluster.processes().stream().allMatch(node -> node.driver().map().digest() == digest);
+    }
+}
