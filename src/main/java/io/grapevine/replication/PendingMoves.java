@@ -26,7 +26,8 @@ final class PendingMoves {
     private static final class Move {
         final Dot target;
         /** Null while no peer is being asked. */
-        @Nullable CopyQuery query;
+        @Nullable
+        CopyQuery query;
 
         boolean isCopied;
 

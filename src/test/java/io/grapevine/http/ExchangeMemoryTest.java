@@ -90,6 +90,7 @@ final class ExchangeMemoryTest {
     @Test
     void aLostBodyEndsItsConnection() throws IOException {
         try (ServedNode node = ServedNode.start();
+                LoggedErrors errors = new LoggedErrors();
                 Socket socket = slow(node)) {
             node.serve(
                     new ByteKeyCache(node.driver, SETTINGS),
@@ -103,6 +104,7 @@ final class ExchangeMemoryTest {
 
             assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
                     .doesNotContain("live");
+            Patience.soon().until(() -> errors.messages().contains("a connection failed on the HTTP port"));
         }
     }
 

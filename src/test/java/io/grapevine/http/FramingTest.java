@@ -66,12 +66,14 @@ class FramingTest {
     /** The health check of HAProxy sends it. The router of Vert.x would log it as an unhandled exception. */
     @Test
     void anHttp2RequestWithoutAuthorityIsAnErrorOfItsClient() throws IOException {
-        try (ServedNode own = ServedNode.start(); RawClient client = own.raw()) {
+        try (ServedNode own = ServedNode.start(); RawClient client = own.raw();
+                LoggedErrors errors = new LoggedErrors()) {
             // Empty SETTINGS, and HEADERS with :method GET, :scheme http and a :path of 12 bytes.
             byte[] frames = HexFormat.of().parseHex("000000040000000000" + "000010010500000001" + "8286040c");
             client.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").send(frames).send("/health/live");
 
             assertThat(client.readUntil("\"}")).contains("\"status\":400", ":authority");
+            assertThat(errors.messages()).noneMatch(message -> message.contains("Unhandled exception"));
         }
     }
 

@@ -159,6 +159,13 @@ final class LuaSandboxTest {
     }
 
     @Test
+    void nestsCallsUpToTheStatedLimit() throws ScriptException {
+        String nest = "local function f(n) return n == 1 and 1 or 1 + f(n - 1) end return f";
+        run(nest + "(199)");
+        assertThat(error(nest + "(201)")).contains("allowed: 200");
+    }
+
+    @Test
     void probesTheStackAgainWhereverItMayBeDeep() throws ScriptException {
         List<Boolean> probes = new ArrayList<>();
         sandbox.addLibrary("own", library -> library.define("command", arguments -> {

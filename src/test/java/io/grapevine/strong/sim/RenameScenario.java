@@ -4,6 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static io.grapevine.strong.sim.Stories.call;
 import static io.grapevine.strong.sim.Stories.node;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.Network.Protocol;
@@ -11,7 +12,9 @@ import io.grapevine.testkit.Slow;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -92,6 +95,21 @@ final class RenameScenario {
         }
     }
 
+    @Test
+    void moreRenamesThanCanWaitAllArriveOverALossyNetwork() {
+        withValue("small", run -> {
+            run.faults.setRoughness(0.1);
+            send(
+                    run,
+                    IntStream.rangeClosed(1, 2_200)
+                            .mapToObj(i -> "COPY a " + i + ";RENAME " + i + " -" + i)
+                            .collect(joining(";", "MULTI;", ";EXEC")));
+            run.await("the nodes differ", () -> areEqual(run), run.cluster::describe);
+            assertThat(call(run, 2, "EXISTS 1 2200")).isEqualTo(":0");
+            assertThat(call(run, 2, "EXISTS -1 -2200")).isEqualTo(":2");
+        });
+    }
+
     /** The removal of a string is a dead dot, and that of a hash is a tombstone. */
     private static void withValue(String value, Consumer<Run> steps) {
         for (String write : List.of("SET a ", "HSET a field ")) {
@@ -133,6 +151,7 @@ final class RenameScenario {
 
     private static boolean areEqual(Run run) {
         long digest = node(run, 1).driver().map().digest();
-        return run.cluster.processes().stream().allMatch(node -> node.driver().map().digest() == digest);
+        return run.cluster.processes().stream()
+                .allMatch(node -> node.driver().map().digest() == digest);
     }
 }
