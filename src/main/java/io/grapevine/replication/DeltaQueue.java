@@ -453,7 +453,7 @@ final class DeltaQueue {
         Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
-            if (moves.withholds(change.key.hash())) {
+            if (moves.withholds(change.key.hash(), all)) {
                 changes.remove();
                 onTaken(change);
                 withhold(change);

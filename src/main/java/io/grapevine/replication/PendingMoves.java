@@ -4,8 +4,11 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.protocol.ReplicationMessage.Item;
+import io.grapevine.protocol.ReplicationMessage.Write;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +71,19 @@ final class PendingMoves {
 
     boolean withholds(long keyHash) {
         return !moves.isEmpty() && moves.containsKey(keyHash);
+    }
+
+    /**
+     * Whether the removal has to stay out of a delta with these items. It may follow the whole value in one delta,
+     * which arrives in one piece. That saves a round trip, and lets the peer's keyspace events report a rename.
+     */
+    boolean withholds(long keyHash, List<Item> delta) {
+        Move move = moves.isEmpty() ? null : moves.get(keyHash);
+        return move != null && delta.stream().noneMatch(item -> isWriteOf(move.target, item));
+    }
+
+    private static boolean isWriteOf(Dot dot, Item item) {
+        return item instanceof Write write && write.version().dot().equals(dot);
     }
 
     /** Ends the moves that need not wait any longer. Returns whether any move has ended since the last call. */
