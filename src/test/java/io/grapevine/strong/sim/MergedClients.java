@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,7 @@ final class MergedClients {
 
     private final Simulator simulator;
     private final MergedKnowledge knowledge;
+    private final Supplier<List<NodeProcess>> running;
     private final boolean expiresFields;
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
     private final Map<String, ValueType> usualTypes = new HashMap<>();
@@ -53,7 +55,9 @@ final class MergedClients {
     /** The last write or removal of the session, by key. */
     private final Map<String, MergedStep> sessionSteps = new LinkedHashMap<>();
 
-    MergedClients(Simulator simulator, MergedKnowledge knowledge, boolean areClocksRight, boolean expiresFields) {
+    MergedClients(Simulator simulator, MergedKnowledge knowledge, Supplier<List<NodeProcess>> running,
+            boolean areClocksRight, boolean expiresFields) {
+        this.running = running;
         this.knowledge = knowledge;
         this.simulator = simulator;
         this.expiresFields = expiresFields;
@@ -228,7 +232,9 @@ final class MergedClients {
         MergedStep step =
                 new MergedStep(knowledge.nextNumber(), kind, key, type, node, simulator.nanos(), past, seen);
         knowledge.add(step, node);
-        modelOf(key).add(step);
+        Map<Object, BitSet> shownByRun = new HashMap<>();
+        running.get().forEach(other -> shownByRun.put(other, shown(other, key)));
+        modelOf(key).add(step, shownByRun);
         simulator.trace.detail("client", step::toString);
         return step;
     }
@@ -326,6 +332,7 @@ final class MergedClients {
         if (violation != null) {
             throw violation(violation + ", and the key shows " + shown + " " + occasion, node, key, known);
         }
+        modelOf(key).onShown(node, shown, known);
         return shown;
     }
 

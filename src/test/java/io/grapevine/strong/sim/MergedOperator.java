@@ -39,11 +39,19 @@ final class MergedOperator {
     /** A node notices a cut after 1.5 s, or later if its probes are slow after an earlier fault. */
     private static final long SURELY_STALE_NANOS = 9 * SECOND;
 
+    /** The faults that a run concentrates on. */
+    private enum Focus {
+        NONE,
+        ONE_WRONG_CLOCK,
+        RESTART_DURING_CUT
+    }
+
     private final Run run;
     private final Simulator simulator;
     private final SimulatedCluster cluster;
     private final boolean movesClocks;
     private final boolean movesOneClockAtATime;
+    private final boolean restartsDuringCuts;
     private final MergedKnowledge knowledge = new MergedKnowledge();
     private final MergedClients clients;
     /** Null in runs without strong keys. */
@@ -52,14 +60,16 @@ final class MergedOperator {
     private final List<Machine> members;
     private final Machine spare;
 
-    private MergedOperator(Run run, boolean movesOneClockAtATime) {
+    private MergedOperator(Run run, Focus focus) {
         this.run = run;
         this.simulator = run.simulator;
         this.cluster = run.cluster;
-        this.movesOneClockAtATime = movesOneClockAtATime;
+        movesOneClockAtATime = focus == Focus.ONE_WRONG_CLOCK;
+        restartsDuringCuts = focus == Focus.RESTART_DURING_CUT;
         movesClocks = movesOneClockAtATime || simulator.chance(0.25);
         // The deadlines of hash fields need a majority of right clocks.
-        clients = new MergedClients(simulator, knowledge, !movesClocks, !movesClocks || movesOneClockAtATime);
+        clients = new MergedClients(simulator, knowledge, cluster::processes, !movesClocks,
+                !movesClocks || movesOneClockAtATime);
         members = new ArrayList<>(cluster.voters());
         spare = cluster.machines.get(members.size());
         boolean haveDisks = simulator.chance(0.5);
@@ -75,20 +85,25 @@ final class MergedOperator {
 
     /** @throws Violation if a guarantee is broken */
     static void run(Simulator simulator) {
-        run(simulator, false);
+        run(simulator, Focus.NONE);
     }
 
     /** As {@link #run}, but clocks always jump, and the nodes see all of them right before the next one does. */
     static void runWithOneWrongClock(Simulator simulator) {
-        run(simulator, true);
+        run(simulator, Focus.ONE_WRONG_CLOCK);
     }
 
-    private static void run(Simulator simulator, boolean movesOneClockAtATime) {
+    /** As {@link #run}, but each fault cuts off a node that has clients, and another node restarts meanwhile. */
+    static void runWithRestartsDuringCuts(Simulator simulator) {
+        run(simulator, Focus.RESTART_DURING_CUT);
+    }
+
+    private static void run(Simulator simulator, Focus focus) {
         long latencyNanos = simulator.duration(MILLI / 10, 3 * MILLI);
         // TTLs are promised for clocks that differ by 0.1 % at most.
         try (Run run = new Run(new SimulatedCluster(simulator, 4, false, false, StrongSettings.COMPACTION_INTERVAL,
                 latencyNanos, 0.0005))) {
-            new MergedOperator(run, movesOneClockAtATime).operate();
+            new MergedOperator(run, focus).operate();
         }
     }
 
@@ -118,7 +133,9 @@ final class MergedOperator {
     private void act() {
         Machine away = simulator.pick(members);
         int dice = simulator.random.nextInt(100);
-        if (prefixes != null && dice < 70) {
+        if (restartsDuringCuts) {
+            cut(away);
+        } else if (prefixes != null && dice < 70) {
             changePrefixes(prefixes);
         } else if (movesClocks && dice < 45) {
             moveClock(away);
@@ -154,7 +171,7 @@ final class MergedOperator {
         if (movesClock) {
             setClock(simulator.pick(members), simulator.chance(0.5) ? HOUR_MILLIS : -HOUR_MILLIS);
         }
-        writeWithout(away, simulator.chance(0.6), !movesClock);
+        writeWithout(away, restartsDuringCuts || simulator.chance(0.6), !movesClock);
         resetClocks();
         if (simulator.nanos() - cutNanos > SURELY_STALE_NANOS) {
             checkStaleUntilCaughtUp(processOf(away));
@@ -226,7 +243,8 @@ final class MergedOperator {
             write(processesOf(hasClients ? members : others), nanos / 2, 35);
             if (awaitEqual(others, 3 * SECOND)) {
                 knowledge.onEqual(processesOf(others));
-                if (half == 0 && mayRestart && prefixes == null && simulator.chance(0.25)) {
+                processesOf(others).forEach(node -> clients.checkAllKeys(node, "while " + away + " is away"));
+                if (half == 0 && mayRestart && prefixes == null && (restartsDuringCuts || simulator.chance(0.25))) {
                     Machine restarted = simulator.pick(others);
                     end(restarted);
                     start(restarted, processesOf(others));

@@ -33,6 +33,13 @@ final class MergedOperatorLaws {
         }
     }
 
+    @Test
+    void aValueStaysEndedWhileOneWitnessRuns() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 6; seed++) {
+            holds(seed, MergedOperator::runWithRestartsDuringCuts);
+        }
+    }
+
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({

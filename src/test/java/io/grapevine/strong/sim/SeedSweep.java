@@ -12,8 +12,8 @@ import java.util.function.LongFunction;
 
 /**
  * Runs a range of seeds in one JVM, goes on after violations, and prints a line for each of them. The arguments are
- * {@code operator}, {@code merged}, {@code clocks} or {@code plans}, the first seed, and the number of seeds. Without
- * that number, it replays one seed and prints its whole trace.
+ * {@code operator}, {@code merged}, {@code clocks}, {@code cuts} or {@code plans}, the first seed, and the number of
+ * seeds. Without that number, it replays one seed and prints its whole trace.
  */
 public final class SeedSweep {
 
@@ -22,14 +22,15 @@ public final class SeedSweep {
     private SeedSweep() {}
 
     public static void main(String[] arguments) {
-        if (arguments.length < 2 || !List.of("operator", "merged", "clocks", "plans").contains(arguments[0])) {
-            System.err.println("usage: SeedSweep operator|merged|clocks|plans FIRST_SEED [SEED_COUNT]");
+        if (arguments.length < 2 || !List.of("operator", "merged", "clocks", "cuts", "plans").contains(arguments[0])) {
+            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|plans FIRST_SEED [SEED_COUNT]");
             System.exit(2);
         }
         LongFunction<Result> simulation = switch (arguments[0]) {
             case "plans" -> StrongSimulation::run;
             case "merged" -> seed -> StrongSimulation.run(seed, MergedOperator::run);
             case "clocks" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithOneWrongClock);
+            case "cuts" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithRestartsDuringCuts);
             default -> seed -> StrongSimulation.run(seed, RandomOperator::run);
         };
         long first = Long.parseLong(arguments[1]);
