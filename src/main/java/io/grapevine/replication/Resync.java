@@ -23,6 +23,9 @@ public final class Resync {
     private final Map<Origin, Long> agreedNanos = new TreeMap<>();
 
     private final Set<Origin> compared = new TreeSet<>();
+    /** The exchanges with each peer that broke off during the isolation, and so are no reason to give up on it. */
+    private final Map<Origin, Integer> brokenOffBefore = new TreeMap<>();
+
     private boolean isNeeded;
     /** Whether the node reports its staleness. Otherwise nobody calls {@link #judge}, and no resync ends. */
     private boolean isJudged;
@@ -35,6 +38,7 @@ public final class Resync {
     /** The peers may have acknowledged writes without this node until now. Earlier comparisons do not count. */
     public void require() {
         isNeeded = true;
+        brokenOffBefore.clear();
         agreedNanos.clear();
         compared.clear();
     }
@@ -66,7 +70,7 @@ public final class Resync {
         for (PeerSummary peer : regions.near()) {
             if (peer.ready && compared.contains(peer.origin)) {
                 done++;
-            } else if (peer.ready && !RequiredExchanges.isGivenUp(peer)) {
+            } else if (peer.ready && !isGivenUp(peer)) {
                 missing++;
             }
         }
@@ -84,6 +88,12 @@ public final class Resync {
     /** Whether the node stays stale until its next exchanges end, so that they need a {@link TtlCheck}. */
     boolean isAwaited() {
         return isNeeded && isJudged;
+    }
+
+    private boolean isGivenUp(PeerSummary peer) {
+        PeerState state = peer.peerStateIfAny();
+        int count = state == null ? 0 : state.brokenOffCount;
+        return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= RequiredExchanges.MAX_BROKEN_OFF;
     }
 
     private boolean isDirect() {

@@ -40,6 +40,11 @@ final class MergedOperatorLaws {
         }
     }
 
+    @Test
+    void exchangesThatBrokeOffDuringACutDoNotMakeANodeFresh() {
+        holds(98, MergedOperator::runWithRestartsDuringCuts);
+    }
+
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({
