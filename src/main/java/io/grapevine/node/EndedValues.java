@@ -72,7 +72,11 @@ public final class EndedValues {
 
     /** As {@link io.grapevine.crdt.CopyObserver#onEnded}. */
     void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor) {
-        if (entry.isStrong() || entry.isLocal()) {
+        boolean isPlainOverwrite = successor != null
+                && cause != RemovalCause.REMOVED
+                && entry.kind() == EntryKind.PLAIN
+                && successor.kind() == EntryKind.PLAIN;
+        if (isPlainOverwrite && !isAnyMemberAbsent.getAsBoolean() || entry.isStrong() || entry.isLocal()) {
             return;
         }
         boolean isRemoved = cause == RemovalCause.REMOVED || successor != null && successor.isEmptied();
@@ -161,9 +165,9 @@ public final class EndedValues {
         return Math.max(removed.get(keyHash), superseded.get(keyHash));
     }
 
-    /** Whether a row may apply to a version. Quick, and false for most. */
+    /** Whether a row may apply to a version that clients would see. Quick, and false for most. */
     boolean mayConcern(VersionedEntry version) {
-        if (isEmpty() || !version.kind().isOfClients()) {
+        if (isEmpty() || !version.kind().isOfClients() || version.isEmptied() || version.leftNanos() == 0) {
             return false;
         }
         long keyHash = map.keyHash(version);

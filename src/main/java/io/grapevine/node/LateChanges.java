@@ -48,7 +48,7 @@ final class LateChanges {
     /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
         outgoing.removeExpiredUnderPrefix(now, arriving);
-        if (arriving.isEmptied() || arriving.leftNanos() == 0 || !ended.mayConcern(arriving)) {
+        if (!ended.mayConcern(arriving)) {
             return;
         }
         Key key = map.keyAt(arriving.address());

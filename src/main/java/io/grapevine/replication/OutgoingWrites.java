@@ -192,7 +192,7 @@ public final class OutgoingWrites {
 
     /** A removal by prefix does not find expired entries. They are removed when a change to their key arrives. */
     public void removeExpiredUnderPrefix(Now now, VersionedEntry arriving) {
-        if (arriving.kind() == EntryKind.TYPED && late.hasPrefixes()) {
+        if (late.hasPrefixes() && arriving.kind() == EntryKind.TYPED) {
             Key key = map.keyAt(arriving.address());
             long written = map.typed().lastExpiredWrite(now, key);
             MapChange removal =
