@@ -1,8 +1,7 @@
 package io.grapevine.protocol;
 
 /**
- * A message with which two nodes find out that the network drops their large datagrams, and work around it. Build
- * d1f46f1d skips it, and so answers no probe and gets no tunnel.
+ * A message with which two nodes find out that the network drops their large datagrams, and work around it.
  *
  * <h2>The messages</h2>
  *

@@ -366,16 +366,6 @@ public final class HashValue extends TypedValue {
         return all;
     }
 
-    /** The deadline after which no field is left; {@link #NEVER} if there is none. */
-    public long lastDeadline() {
-        Tree<ScoredMember> all = hidden == 0 ? null : deadlines();
-        int count = Tree.size(all);
-        if (count == 0 || count < size()) {
-            return NEVER;
-        }
-        return (long) Tree.get(all, count - 1).score();
-    }
-
     /** The deadline that the whole hash had before it got that of its last field; 0 if it did not get that. */
     public long keyDeadline() {
         Cell content = hidden == 0 ? null : fields().content(OF_KEY);

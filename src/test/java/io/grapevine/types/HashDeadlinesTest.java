@@ -49,9 +49,8 @@ final class HashDeadlinesTest {
         assertThat(hash.at(99)).isSameAs(hash);
         assertThat(shown(hash.at(100))).isEqualTo("b=1@200 c=1");
         assertThat(shown(hash.at(999))).isEqualTo("c=1");
-        assertThat(hash.lastDeadline()).isEqualTo(HashValue.NEVER);
         HashValue rest = hash.remove(by(ONE), bytes("c"));
-        assertThat(rest.lastDeadline()).isEqualTo(200);
+        assertThat(rest.at(199).isEmpty()).isFalse();
         assertThat(rest.at(200).isEmpty()).isTrue();
         assertThat(rest.at(200).hasDeadlines()).isFalse();
     }
@@ -73,7 +72,6 @@ final class HashDeadlinesTest {
         HashValue both = (HashValue) one.join(other);
         assertThat(shown(both)).isEqualTo("a=new b=1@100");
         assertThat(shown(both.at(100))).isEqualTo("a=new");
-        assertThat(both.lastDeadline()).isEqualTo(HashValue.NEVER);
     }
 
     @Test
@@ -112,10 +110,7 @@ final class HashDeadlinesTest {
                 hash = hash.at(now);
                 expected.values().removeIf(one -> one <= now);
                 HashValue read = (HashValue) TypedValue.decode(hash.encode());
-                long last = expected.values().stream().mapToLong(one -> one).max().orElse(HashValue.NEVER);
-                for (HashValue one : List.of(hash, read)) {
-                    assertThat(one.lastDeadline()).as("seed %d, step %d", seed, i).isEqualTo(last);
-                }
+                assertThat(shown(read)).as("seed %d, step %d", seed, i).isEqualTo(shown(hash));
                 for (int look = 0; look < 3; look++) {
                     long time = random.nextInt(60);
                     assertThat(hash.at(time).encode()).as("seed %d, step %d, at %d", seed, i, time)

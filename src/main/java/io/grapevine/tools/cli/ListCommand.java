@@ -53,9 +53,6 @@ final class ListCommand extends NodeCommand {
             warnIfStale(answer);
             Json page = ClusterClient.json(ClusterClient.text(answer));
             List<Json> entries = page.get("entries").items();
-            if (hasValues && entries.stream().anyMatch(ListCommand::lacksPlainValue)) {
-                throw new CommandFailure(ExitStatus.REFUSED, answer.node() + " is too old to list values; upgrade it");
-            }
             print(entries, after == null);
             left -= entries.size();
             if (page.get("next").isNull()) {
@@ -90,11 +87,6 @@ final class ListCommand extends NodeCommand {
             print(hasValues ? withValues : table);
         }
         out().flush();
-    }
-
-    /** Nodes of build d1f46f1d ignore the parameter {@code values}. */
-    private static boolean lacksPlainValue(Json entry) {
-        return entry.get("type").isNull() && entry.get("value").isNull() && entry.get("base64").isNull();
     }
 
     static String key(Json entry) {
