@@ -86,6 +86,28 @@ final class EndedValuesScenario {
         assertShown(1, 2);
     }
 
+    /**
+     * The reason for exception E. A client that adds an element, and then sets a TTL unless it finds one, leaves no key
+     * without a TTL on one server. Here it finds one and writes nothing, so the element must not drop that TTL.
+     */
+    @Test
+    void anElementBesideARemovalExpiresByTheTtlThatItsClientHasSeen() {
+        add(first, TypedValue.Type.SET, 0);
+        first.touch(KEY, Duration.ofSeconds(60).toNanos(), Precondition.NONE);
+        run(1);
+        cluster.isolate(0);
+        first.remove(KEY, Precondition.NONE);
+        run(1);
+        assertThat(Elements.shown(second, KEY).stream()).containsExactly(0);
+        add(second, TypedValue.Type.SET, 1);
+        assertThat(Objects.requireNonNull(second.peek(KEY, second.nanos())).expires())
+                .isTrue();
+        heal();
+        assertShown(1);
+        run(60);
+        assertShown();
+    }
+
     @Test
     void aPutThatKeepsNoTtlGetsAConcurrentFirstOne() {
         put("<0>", WriteOptions.DEFAULT);

@@ -123,7 +123,10 @@ final class Judge {
                 && (other.hasPut(value) || isRenewedRival(value, call))) {
             next.accept(call.after(), Basis.EXCEPTION_A);
         }
-        if (request.isChange() && call.before().type().isCollection() && !value.exists()) {
+        if (request.isChange()
+                && call.before().type().isCollection()
+                && !value.exists()
+                && other.any(Judge::removesValue)) {
             next.accept(serial.withDeadline(call.before().deadline()), Basis.EXCEPTION_E);
             other.calls().stream()
                     .filter(theirs ->
@@ -162,6 +165,11 @@ final class Judge {
             next.accept(
                     rest.elements().isEmpty() && rest.type().endsWhenEmpty() ? Value.MISSING : rest, Basis.EXCEPTION_D);
         }
+    }
+
+    private static boolean removesValue(Call call) {
+        return call.request().endsValues()
+                || call.before().exists() && !call.after().exists();
     }
 
     /** The touches of a value also apply to a PUT that has overwritten it and kept its TTL. */
@@ -216,6 +224,7 @@ final class Judge {
         List<Value.Element> added = value.elements().stream()
                 .filter(element -> element.request() >= Story.FIRST_STEP)
                 .toList();
-        return value.type().isCollection() && !added.isEmpty() ? value.withElements(added) : Value.MISSING;
+        boolean outlivesRemoval = value.type().isCollection() && !added.isEmpty() && other.any(Judge::removesValue);
+        return outlivesRemoval ? value.withElements(added) : Value.MISSING;
     }
 }

@@ -149,6 +149,27 @@ final class MergedRestartScenario {
     }
 
     @Test
+    void aRemovalHoldsAgainstALatePatchAfterItsNodeHasRestarted() {
+        simulate(run -> {
+            key(run, 1, 0).put(ValueType.DOCUMENT, 1, 0, HOUR);
+            run.simulator.run(SECOND);
+            Stories.cutOff(run, 3);
+            key(run, 1, 0).remove();
+            run.simulator.run(30 * SECOND);
+            assertThat(key(run, 2, 0).read()).isNull();
+            stop(run, List.of(node(run, 1)));
+            run.cluster.machines.get(0).start();
+            key(run, 3, 0).add(ValueType.DOCUMENT, 2, 0, HOUR);
+            run.simulator.run(150 * SECOND);
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+            for (int node = 1; node <= 3; node++) {
+                assertThat(key(run, node, 0).read()).isNull();
+            }
+        });
+    }
+
+    @Test
     void aStoppingNodeHandsOverATouchAlthoughAllPeersWereSilent() {
         simulate(run -> {
             // The entry expires on the peers during the cut, so an acknowledgement of the touch is not enough.
