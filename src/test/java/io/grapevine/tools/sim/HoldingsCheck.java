@@ -23,7 +23,7 @@ final class HoldingsCheck implements Consumer<Node> {
     private static final Set<String> PROCESSES = Set.of(
             "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "TouchHandover.transfers",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
-            "Resync.agreedNanos", "Resync.compared",
+            "Resync.agreedNanos", "Resync.brokenOffBefore", "Resync.compared",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
             "MemberTable.live", "MemberTable.liveByAddress", "MemberTable.liveByName", "PeerTable.byOrigin",
@@ -47,6 +47,8 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("DatagramTunnels.accepted", 1_024),
             Map.entry("DatagramTunnels.opened", 32),
             Map.entry("DeltaQueue.parts", 1_024),
+            Map.entry("DeltaQueue.withheld", 2_048),
+            Map.entry("PendingMoves.moves", 2_048),
             Map.entry("FetchedEntries.asked", 4_096),
             Map.entry("EndedValues.touches", 1_024),
             Map.entry("LateWrites.keys", 65_536),
