@@ -48,6 +48,14 @@ class InputGuardTest {
     }
 
     @Test
+    void aQueryThatOneOperationHasAcceptedIsStillRefusedByAnother() {
+        for (int i = 0; i < 4; i++) {
+            assertThat(send("GET", ADA + "?path=/name", "").status()).isEqualTo(200);
+            assertRefused(send("DELETE", ADA + "?path=/name", ""), "path");
+        }
+    }
+
+    @Test
     void everyOperationRefusesWhatItDoesNotDeclareAndEveryOtherSpelling() {
         for (Route route : Route.values()) {
             if (route.api() == Api.REDIS || route == Route.CACHE_MEMBERS) {

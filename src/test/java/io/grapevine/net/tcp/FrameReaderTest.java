@@ -69,6 +69,14 @@ class FrameReaderTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {20_000, MAX})
+    void aCompleteFrameRaisesTheInitialMemoryOfTheNextWithinALimit(int length) {
+        read(Buffer.buffer().appendInt(length).appendBytes(new byte[length]));
+        read(Buffer.buffer().appendInt(MAX).appendByte((byte) 1));
+        assertThat(reader.heldBytes()).isEqualTo(Math.min(2 * length, 256 << 10));
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE, MAX + 1, 0x47455420})
     void refusesInvalidLengths(int length) {
         assertThat(read(Buffer.buffer().appendInt(length).appendBytes(new byte[100]))).isFalse();
