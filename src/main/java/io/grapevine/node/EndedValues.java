@@ -79,14 +79,15 @@ public final class EndedValues {
         if (isPlainOverwrite && !isAnyMemberAbsent.getAsBoolean() || entry.isStrong() || entry.isLocal()) {
             return;
         }
-        boolean isRemoved = cause == RemovalCause.REMOVED || successor != null && successor.isEmptied();
-        if (isRemoved
+        boolean isRemoved = cause == RemovalCause.REMOVED
+                || cause == RemovalCause.OVERWRITTEN && successor != null && isRecreated(entry, successor);
+        if ((isRemoved || successor != null && successor.isEmptied())
                 && entry.wasTouched()
                 && !entry.isEmptied()
                 && TypedCopies.typeOf(entry).isCollection()) {
             touches.put(entry.keyHash(), new Touch(map.values().idOf(entry), entry.touch(), entry.deadlineNanos()));
         }
-        if (cause == RemovalCause.REMOVED) {
+        if (isRemoved) {
             onRemoved(entry);
         } else if (successor == null) {
             if (cause != RemovalCause.EVICTED || mayBeHeldByAbsent(entry)) {
@@ -100,6 +101,29 @@ public final class EndedValues {
         } else if (mayBeHeldByAbsent(entry) && isLaterValue(successor, entry)) {
             supersede(entry, map.values().idOf(entry).began());
         }
+    }
+
+    /**
+     * Whether a peer has removed a collection and created it again. Its delta queue coalesces both into one write,
+     * which replaces the old version with a new value. That value has none of the old elements, and does not name their
+     * TTL as expired.
+     */
+    private boolean isRecreated(Entry entry, Entry successor) {
+        if (successor.origin().equals(map.self())
+                || !successor.isSameType(entry)
+                || entry.isEmptied()
+                || !TypedCopies.typeOf(entry).isCollection()) {
+            return false;
+        }
+        ValueId next = map.values().idOf(successor);
+        if (next.firstBegan() <= entry.timestamp()) {
+            return false;
+        }
+        long began = map.values().idOf(entry).firstBegan();
+        TypedValue value = TypedCopies.mergeIfReadable(List.of(successor));
+        return next.expiredTtls().stream().allMatch(ttl -> ttl < began)
+                && value != null
+                && value.tombstone((since, run) -> TypedCopies.lastWrite(entry, since, run)) == null;
     }
 
     /** A version was removed, or a tombstone has become live, whose name says what it has ended. */
@@ -206,8 +230,8 @@ public final class EndedValues {
         boolean[] found = {false};
         TypedCopies.visitWriters(version, (since, run, last) -> {
             long until = removedUntil(keyHash, since, run);
-            found[0] |= until > 0
-                    && hiding.stream().noneMatch(other -> TypedCopies.containsWrite(other, since, run, until));
+            found[0] |=
+                    until > 0 && hiding.stream().noneMatch(other -> TypedCopies.lastWrite(other, since, run) >= until);
         });
         return found[0];
     }

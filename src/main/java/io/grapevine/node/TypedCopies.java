@@ -96,10 +96,10 @@ public final class TypedCopies {
         }
     }
 
-    /** Whether a version contains the writes of a {@linkplain WriterVisitor writer} up to a timestamp. */
-    static boolean containsWrite(Version version, long ofSince, long ofRun, long timestamp) {
-        boolean[] found = {false};
-        visitWriters(version, (since, run, last) -> found[0] |= since == ofSince && run == ofRun && last >= timestamp);
+    /** The timestamp up to which a version contains the writes of a {@linkplain WriterVisitor writer}; 0 for none. */
+    static long lastWrite(Version version, long ofSince, long ofRun) {
+        long[] found = {0};
+        visitWriters(version, (since, run, last) -> found[0] = since == ofSince && run == ofRun ? last : found[0]);
         return found[0];
     }
 

@@ -11,10 +11,13 @@ import io.grapevine.types.TypedValue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stories of ended values that are too long for {@code RaceLaws}, or that need writes at three nodes. */
@@ -49,6 +52,41 @@ final class EndedValuesScenario {
         add(away, TypedValue.Type.DOCUMENT, 1);
         heal();
         assertShown();
+    }
+
+    static Stream<Arguments> removals() {
+        return Stream.of("COUNTER", "DOCUMENT", "HASH", "SET", "SORTED_SET", "LIST")
+                .flatMap(type -> Stream.of(
+                        Arguments.of(type, 0, false),
+                        Arguments.of(type, 0, true),
+                        Arguments.of(type, 1, false),
+                        Arguments.of(type, 1, true)));
+    }
+
+    /** The second node gets only the new value, which has replaced the removal in the queue of the first. */
+    @ParameterizedTest
+    @MethodSource("removals")
+    void aPeerRemembersARemovalThatWasCoalescedWithTheNextWrite(TypedValue.Type type, int writer, boolean byPrefix) {
+        add(cluster.cache(writer), type, 0);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        run(30);
+        first.put("in flight".getBytes(UTF_8), new byte[1], WriteOptions.DEFAULT);
+        if (byPrefix) {
+            RemovedValuesLaws.removePrefix(first, KEY);
+        } else {
+            first.remove(KEY, Precondition.NONE);
+        }
+        add(first, type, 1);
+        first.touch(KEY, Duration.ofSeconds(5).toNanos(), Precondition.NONE);
+        run(LONG_SECONDS);
+        add(away, type, 2);
+        cluster.heal();
+        cluster.isolate(0);
+        run(60);
+        for (ByteKeyCache cache : List.of(second, away)) {
+            assertThat(Elements.shown(cache, KEY).stream()).isEqualTo(type.isCollection() ? List.of(2) : List.of());
+        }
     }
 
     /** Each version is replaced before the news of its end can come back. */

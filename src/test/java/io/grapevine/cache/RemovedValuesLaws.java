@@ -56,7 +56,7 @@ final class RemovedValuesLaws {
         }
     }
 
-    private static void removePrefix(ByteKeyCache cache, byte[] prefix) {
+    static void removePrefix(ByteKeyCache cache, byte[] prefix) {
         PrefixRemoval removal = cache.scans().removeAll(0, prefix);
         while (removal.step()) {
             continue;

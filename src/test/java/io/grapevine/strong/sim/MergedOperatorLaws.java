@@ -45,6 +45,11 @@ final class MergedOperatorLaws {
         holds(98, MergedOperator::runWithRestartsDuringCuts);
     }
 
+    @Test
+    void aWitnessRemembersARemovalThatArrivedAsAnOverwrite() {
+        holds(830_115, MergedOperator::runWithRestartsDuringCuts);
+    }
+
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({
