@@ -5,6 +5,7 @@ import io.grapevine.base.Slice;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.Removal;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
@@ -134,7 +135,10 @@ final class DeltaItems {
                             return null;
                         }
                     }
-                    case DEAD -> change.addDead(change.entry);
+                    case DEAD -> {
+                        change.addDead(change.entry);
+                        change.cause = wasRemoved(change) ? RemovalCause.REMOVED : change.cause;
+                    }
                     case LIVE, EXPIRED -> {
                         // Two entries had the same dot ("Self-fencing" in the package crdt), and the one that was kept has another
                         // key. This node has no entry that replaces these dots, so it sends no removals.
@@ -182,6 +186,15 @@ final class DeltaItems {
             return new Part(dot, version.timestamp(), version.touch(), version.leftNanos(), block.length, 0, Slice.of(block), kills, 0);
         }
         return patch == null ? announcement(now, entry, kills, change.hops) : patch;
+    }
+
+    /**
+     * Whether a client has removed the value while this change waited. That removal is queued under the client's key,
+     * not under that of the version, so it comes second. The peer only records the cause that it hears first.
+     */
+    private boolean wasRemoved(PendingChange change) {
+        Removal last = change.isTyped() ? map.lastRemoval(change.key) : null;
+        return last != null && last.cause() == RemovalCause.REMOVED;
     }
 
     /** The bytes of the entry, if the item is a write that exceeds a datagram; otherwise 0. */
