@@ -50,6 +50,14 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
         return !isTie && !Collections.disjoint(beginnings, other.beginnings);
     }
 
+    /**
+     * Whether the last touch of a value that has ended applies to this version. A stale node can merge that value with
+     * its successor, whose content must not expire by a touch from before its beginning.
+     */
+    public boolean endsByTouchOf(ValueId ended, long touch) {
+        return isSameValue(ended) && (isExclusive || began() <= Math.max(ended.began(), touch));
+    }
+
     public boolean ends(ValueId other) {
         return other.began() <= endedUntil;
     }

@@ -72,7 +72,7 @@ final class TtlMerge {
     /** Returns the TTL of a version after a version of the given value has expired. */
     Ttl mergeExpired(Version version, Ttl own, ValueId expiredId, Ttl expired) {
         ValueId id = values.idOf(version);
-        return !version.isEmptied() && id.isSameValue(expiredId) && expired.overrides(own, id)
+        return !version.isEmptied() && id.endsByTouchOf(expiredId, expired.touch()) && expired.overrides(own, id)
                 ? own.adopt(expired)
                 : own;
     }

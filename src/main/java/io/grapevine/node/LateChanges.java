@@ -85,7 +85,7 @@ final class LateChanges {
         EndedValues.Touch touch = ended.removedTouch(arrived.keyHash());
         if (touch != null && !arrived.isEmptied()) {
             ValueId id = map.values().idOf(arrived);
-            if (id.isSameValue(touch.value()) && arrived.ttlSetAt(id) < touch.timestamp()) {
+            if (id.endsByTouchOf(touch.value(), touch.timestamp()) && arrived.ttlSetAt(id) < touch.timestamp()) {
                 outgoing.retouch(now, arrived, touch.timestamp(), touch.deadlineNanos());
             }
         }
@@ -191,9 +191,7 @@ final class LateChanges {
         for (Entry version : versions) {
             rest = rest.withoutAmountsRemovedBy(TypedCopies.merge(List.of(version)), write);
         }
-        // A hash that began after all fields had expired has their deadlines, and may end before this one.
-        return value != whole && rest instanceof HashValue hash
-                ? hash.withFieldDeadlinesOf((HashValue) whole, write)
-                : rest;
+        // A hash that began after all fields had expired has their deadlines and removals, and may end first.
+        return value != whole && rest instanceof HashValue hash ? hash.limitedBy((HashValue) whole, write) : rest;
     }
 }

@@ -196,13 +196,14 @@ public final class HashValue extends TypedValue {
         return changed(fields().set(write, hidden(field), text(deadline, content.setAt())), field);
     }
 
-    /** Gives the fields without a deadline the one that they have after a merge with other hashes. */
-    public HashValue withFieldDeadlinesOf(HashValue merged, Supplier<Write> write) {
+    /** Lets no field live longer in this hash than it does after a merge with others that have deadlines. */
+    public HashValue limitedBy(HashValue merged, Supplier<Write> write) {
         HashValue result = this;
         for (int place = 0; merged.hasDeadlines() && place < size(); place++) {
             byte[] field = nameAt(place);
-            if (merged.deadline(field) != NEVER && deadline(field) == NEVER
-                    && merged.writtenAt(field) == writtenAt(field)) {
+            if (!merged.contains(field)) {
+                result = result.remove(write.get(), field);
+            } else if (merged.deadline(field) < deadline(field) && merged.writtenAt(field) == writtenAt(field)) {
                 result = result.expire(write.get(), field, merged.deadline(field));
             }
         }

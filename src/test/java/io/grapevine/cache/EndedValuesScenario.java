@@ -89,6 +89,32 @@ final class EndedValuesScenario {
         }
     }
 
+    /** The stale node misses the short TTL, but hears of the successor before any repair. */
+    @Test
+    void aSuccessorOutlivesTheExpiredValueThatAStaleNodeMergesItWith() {
+        add(first, TypedValue.Type.SET, 0);
+        first.touch(KEY, Duration.ofHours(1).toNanos(), Precondition.NONE);
+        run(1);
+        cluster.isolate(2);
+        run(30);
+        first.touch(KEY, Duration.ofSeconds(1).toNanos(), Precondition.NONE);
+        run(5);
+        first.values()
+                .change(
+                        KEY,
+                        Elements.empty(TypedValue.Type.SET),
+                        Duration.ofMinutes(10).toNanos(),
+                        (set, write) -> Elements.with(set, write, 1, 0));
+        var successor = cluster.driver(0)
+                .call((node, now) ->
+                        Objects.requireNonNull(node.map().live(first.key(KEY))).version(now));
+        cluster.driver(2).run((node, now) -> node.map().merge(now, successor, List.of()));
+        assertThat(Elements.shown(away, KEY).stream()).containsExactly(0, 1);
+        add(away, TypedValue.Type.SET, 2);
+        heal();
+        assertThat(Elements.shown(first, KEY).stream()).contains(1, 2);
+    }
+
     /** Each version is replaced before the news of its end can come back. */
     @Test
     void aRemovalReachesANodeThatAddsFasterThanARoundTrip() {

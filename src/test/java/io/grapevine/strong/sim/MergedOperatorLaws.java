@@ -40,14 +40,17 @@ final class MergedOperatorLaws {
         }
     }
 
-    @Test
-    void exchangesThatBrokeOffDuringACutDoNotMakeANodeFresh() {
-        holds(98, MergedOperator::runWithRestartsDuringCuts);
-    }
-
-    @Test
-    void aWitnessRemembersARemovalThatArrivedAsAnOverwrite() {
-        holds(830_115, MergedOperator::runWithRestartsDuringCuts);
+    @ParameterizedTest
+    @CsvSource({
+        "98, exchanges that broke off during a cut made a node fresh",
+        "830115, a removal was coalesced with the next write",
+        "850318, a successor expired with the removed value that a stale node had merged it with",
+        "850528, a removed field came back when the successor of its hash expired",
+        "850866, a queued touch reported a removal as an overwrite",
+        "850941, an expired field came back when the successor of its hash expired"
+    })
+    void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
+        assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
     }
 
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
