@@ -56,7 +56,7 @@ public final class ValueOrder {
     }
 
     /** As {@link VersionContext#contains}; false unless both are readable versions of one type. */
-    boolean contains(Version one, Version other) {
+    public boolean contains(Version one, Version other) {
         VersionContext mine = one.context(reader);
         VersionContext theirs = other.context(reader);
         return mine != null && theirs != null && one.isSameType(other) && mine.contains(theirs);

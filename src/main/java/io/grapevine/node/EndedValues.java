@@ -105,8 +105,8 @@ public final class EndedValues {
 
     /**
      * Whether a peer has removed a collection and created it again. Its delta queue coalesces both into one write,
-     * which replaces the old version with a new value. That value has none of the old elements, and does not name their
-     * TTL as expired.
+     * which replaces the old version with a new value. That value has seen all the old writes, and holds none of them.
+     * One that follows an eviction or an expiry has not seen them.
      */
     private boolean isRecreated(Entry entry, Entry successor) {
         if (successor.origin().equals(map.self())
@@ -115,15 +115,12 @@ public final class EndedValues {
                 || !TypedCopies.typeOf(entry).isCollection()) {
             return false;
         }
-        ValueId next = map.values().idOf(successor);
-        if (next.firstBegan() <= entry.timestamp()) {
+        ValueOrder values = map.values();
+        if (values.idOf(successor).firstBegan() <= entry.timestamp() || !values.contains(successor, entry)) {
             return false;
         }
-        long began = map.values().idOf(entry).firstBegan();
         TypedValue value = TypedCopies.mergeIfReadable(List.of(successor));
-        return next.expiredTtls().stream().allMatch(ttl -> ttl < began)
-                && value != null
-                && value.tombstone((since, run) -> TypedCopies.lastWrite(entry, since, run)) == null;
+        return value != null && value.tombstone((since, run) -> TypedCopies.lastWrite(entry, since, run)) == null;
     }
 
     /** A version was removed, or a tombstone has become live, whose name says what it has ended. */

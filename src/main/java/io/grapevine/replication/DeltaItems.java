@@ -121,6 +121,10 @@ final class DeltaItems {
             return new Deaths(List.of(), change.cause, change.hops);
         }
         Entry entry = live(change);
+        if (entry != null && change.isRemoval() && !entry.hasKey(change.key) && entry.origin().equals(map.self())) {
+            // The new value has a change of its own. As its kills, these dots would count as overwritten.
+            entry = null;
+        }
         Entry expired = change.entry != null && (entry == null || !entry.hasKey(change.key)) ? map.dots().entry(change.entry) : null;
         if (expired != null && expired.hasKey(change.key)) {
             // The peer keeps it for a while, as this node does. It may have renewed what the entry replaced, which a newer value does not contain.

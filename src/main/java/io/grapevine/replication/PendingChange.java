@@ -210,7 +210,7 @@ final class PendingChange {
         return hops == 0 || hops == Disseminator.HAND_ON;
     }
 
-    private boolean isRemoval() {
+    boolean isRemoval() {
         return entry == null && cause == RemovalCause.REMOVED;
     }
 
