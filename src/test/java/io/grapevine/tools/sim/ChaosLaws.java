@@ -56,7 +56,8 @@ final class ChaosLaws {
         "800473, counters filled the memory and the judge did not expect an eviction",
         "900008, a renewal that brought an expired entry back ended a local entry",
         "8200236, a node evicted an entry that had another reason to end there and the judge noted no eviction",
-        "8200341, a node evicted an entry in the event that brought its touch and the judge took it for expired"
+        "8200341, a node evicted an entry in the event that brought its touch and the judge took it for expired",
+        "8900621, a peer took an eviction and a new value for a removal"
     })
     void seedsThatFailedOnce(long seed, String whatItWas) {
         assertThatCode(() -> holds(LongStream.of(seed), Chaos::scenario)).as(whatItWas).doesNotThrowAnyException();
