@@ -524,6 +524,11 @@ public final class Membership {
         return mode == Mode.CONNECTED && parts.addressCheck.isPending();
     }
 
+    /** Whether a seed has not answered yet, and no member has sent its member list either. */
+    public boolean awaitsMemberList() {
+        return !parts.sync.hasFullState() && !seedsAnswered();
+    }
+
     /** Whether each seed has answered since the start, is a live member, or is this node itself. */
     public boolean seedsAnswered() {
         return parts.seeds.areAnswered();

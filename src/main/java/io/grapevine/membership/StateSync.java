@@ -69,6 +69,10 @@ final class StateSync {
         differing = false;
     }
 
+    boolean hasFullState() {
+        return joined;
+    }
+
     @Nullable SyncRequest poll() {
         SyncRequest next = request;
         request = null;

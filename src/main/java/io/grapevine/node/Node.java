@@ -450,6 +450,7 @@ public final class Node {
         map.values().setRanksByLastWrite(
                 membership.hasOutdatedPeer() || !membership.self().can(MemberTraits.NAMED_VALUES));
         replication.gossip().onMembersHash(membership.stateHash());
+        replication.readiness().setAwaitsMemberList(membership.awaitsMemberList());
         boolean resolved = unresolvedSeedCount == 0;
         Separation separation = membership.separation(now);
         replication.readiness().onSeeds(resolved && membership.seedsAnswered(), resolved && membership.seedsAreOnlySelf(),

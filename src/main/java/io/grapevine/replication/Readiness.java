@@ -45,6 +45,11 @@ public final class Readiness {
         requiredExchanges.onSeeds(apart);
     }
 
+    /** Sets whether there may be members of which this node has not heard yet. */
+    public void setAwaitsMemberList(boolean awaits) {
+        requiredExchanges.setAwaitsMemberList(awaits);
+    }
+
     /** Records a complete exchange. Returns whether all members should be asked for their digests now. */
     boolean onExchangeDone(PeerState peerState, boolean wasReady) {
         boolean isFirst = requiredExchanges.onExchangeDone(peerState, wasReady);

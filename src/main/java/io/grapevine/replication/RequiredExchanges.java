@@ -34,6 +34,7 @@ final class RequiredExchanges {
     /** The members with which an exchange is complete, and whether they were ready when it began. */
     private final SortedMap<Origin, Boolean> with = new TreeMap<>();
     private boolean metReady;
+    private boolean awaitsMemberList;
     private @Nullable String apart;
 
     RequiredExchanges(ReplicationSettings settings, OrMap map) {
@@ -56,6 +57,10 @@ final class RequiredExchanges {
     /** @param why why a starting node must not be ready without the nodes at its seeds, with which it cannot talk; null if that is not so */
     void onSeeds(@Nullable String why) {
         apart = why;
+    }
+
+    void setAwaitsMemberList(boolean awaits) {
+        awaitsMemberList = awaits;
     }
 
     boolean isNeeded() {
@@ -118,7 +123,9 @@ final class RequiredExchanges {
         }
         long waited = now.nanos() - neededSinceNanos;
         if (metReady) {
-            needed = false;
+            // The first seed can answer with an equal digest before the others are known. They get as long to answer
+            // as known members do.
+            needed = starting && awaitsMemberList && waited < PeerSummary.ANSWERING_NANOS;
         } else if (starting) {
             needed = apart != null || !(alone || seedsAnswered && anyAnswers || waited >= settings.joinTimeoutNanos());
         } else {

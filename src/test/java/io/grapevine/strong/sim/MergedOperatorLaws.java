@@ -79,7 +79,8 @@ final class MergedOperatorLaws {
         "200662, a touch was lost with the version that a late removal had ended",
         "204557, a TTL that a sibling had extended outranked the touch that had replaced it",
         "320595, a node turned fresh before it had a TTL that was shortened during its absence",
-        "330226, the late requests used keys that were strong in this run"
+        "330226, the late requests used keys that were strong in this run",
+        "874260, a restarted node turned ready when it knew only one of its two peers"
     })
     void seedsThatFailedOnce(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::run)).as(bug).doesNotThrowAnyException();
