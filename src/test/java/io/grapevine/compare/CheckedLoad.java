@@ -183,6 +183,13 @@ final class CheckedLoad {
             // TLS has messages of its own, such as session tickets.
             return;
         }
+        if (request == null && isClosed && countsFailures) {
+            // A node that is cut off ends its connections after a response, which fails no request.
+            idle.remove(client);
+            client.socket.channel.close();
+            connect(client.number);
+            return;
+        }
         if (request == null) {
             throw new IOException(server + " has closed an idle connection, or has sent bytes without a request");
         }

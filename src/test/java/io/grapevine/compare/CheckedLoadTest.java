@@ -59,6 +59,17 @@ final class CheckedLoadTest {
     }
 
     @Test
+    void aConnectionThatEndsAfterItsResponseFailsNoRequest() throws IOException {
+        Endpoint server = serve(request -> {
+            request.response().putHeader("Connection", "close").end("right");
+            request.connection().close();
+        });
+        CheckedLoad.Result result = CheckedLoad.countingFailures(server, EXPECTS_RIGHT, 100, 0.3, Patience.TIME);
+        assertThat(result.requestCount()).isEqualTo(30);
+        assertThat(result.failedCount()).isZero();
+    }
+
+    @Test
     void allRequestsToASilentServerFail() throws IOException {
         Endpoint server = serve(request -> {});
         CheckedLoad.Result result =
