@@ -53,8 +53,11 @@ final class ReportCommand implements Callable<Integer> {
         JsonNode peers = stored("http-peers");
         List<String> sides = List.of(GrapevineCopies.NAME, "Infinispan", "etcd", "Webdis");
         List<List<String>> rows = List.of(
-                List.of("requests per second, 10 % writes", "10 % writes: requests/s"),
-                List.of("requests per second, only writes", "only writes: requests/s"),
+                List.of("reads per second", "only reads: requests/s"),
+                List.of("small writes per second", "only writes: requests/s"),
+                List.of("renewals per second", "read and renew: requests/s"),
+                List.of("additions per second", "count: requests/s"),
+                List.of("writes of 20 KB per second", "`PUT` of 20 KB: requests/s"),
                 List.of("p99 at 1,000 requests per second, ms", "1,000 requests/s, 10 % writes: p99, ms"),
                 List.of("memory per copy, MB", "resident memory per copy, MB"),
                 List.of("failed writes of 1,200 on the minority side", "minority side: failed writes"));
@@ -67,8 +70,10 @@ final class ReportCommand implements Callable<Integer> {
         return text.toString();
     }
 
+    /** A dash if the product does not get this load. */
     private static String median(JsonNode document, String row, String column) {
-        return ResultTable.number(ResultTable.median(document, row, column));
+        boolean isMeasured = document.required("table").required(row).has(column);
+        return isMeasured ? ResultTable.number(ResultTable.median(document, row, column)) : "-";
     }
 
     private static String chart() {
