@@ -103,6 +103,11 @@ final class FrameReader {
         return body == null ? 0 : body.length;
     }
 
+    /** The length that the incomplete frame has announced. */
+    int announcedBytes() {
+        return body == null ? 0 : length;
+    }
+
     /** Discards the incomplete frame. */
     void forget() {
         body = null;
@@ -120,11 +125,20 @@ final class FrameReader {
         int count = Math.min(piece.length() - at, length - bodyBytesRead);
         byte[] target = arrived;
         if (bodyBytesRead + count > target.length) {
-            target = Arrays.copyOf(target, Math.min(length, Math.max(initialBytes, 2 * (bodyBytesRead + count))));
+            target = Arrays.copyOf(target, capacity(bodyBytesRead + count));
             body = target;
         }
         piece.getBytes(at, at + count, target, bodyBytesRead);
         bodyBytesRead += count;
         return at + count;
+    }
+
+    /** The sizes are halves of the length, so that the last two arrays together take one and a half frames. */
+    private int capacity(int neededBytes) {
+        int capacity = length;
+        while (capacity > 2L * neededBytes) {
+            capacity = (capacity + 1) / 2;
+        }
+        return Math.max(capacity, Math.min(length, initialBytes));
     }
 }

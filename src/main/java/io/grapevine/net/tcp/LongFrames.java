@@ -1,20 +1,21 @@
 package io.grapevine.net.tcp;
 
+import io.grapevine.node.Frame;
 import io.grapevine.node.StreamCommand;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Encodes and writes long frames within a budget, so that the memory for a large value does not grow with the number
- * of peers that fetch it. Used only on the event loop of the streams.
+ * Encodes, writes and decodes long frames within one budget, so that the memory for a large value does not grow with
+ * the number of peers that fetch or send it. Used only on the event loop of the streams.
  *
  * <p>A frame waits until it fits beside the others, or until those take little of the budget. A peer that does not
  * read keeps its share until the idle timeout closes its connection.
@@ -26,15 +27,16 @@ final class LongFrames {
     /** Netty copies what is written to direct memory, so a frame is written in batches of this size. */
     private static final int BATCH_BYTES = 256 << 10;
 
+    private record Share(long bytes, Promise<Void> granted) {}
+
     private record Transfer(Stream stream, StreamCommand.Send send, Promise<Void> sent) {}
 
     private final Context context;
     private final long maxBytes;
-    /** At most one for each stream, the oldest first. */
-    private final List<Transfer> waiting = new ArrayList<>();
+    /** At most one for each stream and direction, the oldest first. */
+    private final List<Share> waiting = new ArrayList<>();
 
-    /** Those that count towards {@link #usedBytes}. */
-    private final Map<Stream, Transfer> running = new HashMap<>();
+    private final Map<Stream, Share> sending = new HashMap<>();
 
     private long usedBytes;
 
@@ -46,34 +48,49 @@ final class LongFrames {
     /** Completes when the last bytes are queued for the socket. Fails if the stream has ended, or has to end. */
     Future<Void> send(Stream stream, StreamCommand.Send send) {
         Transfer transfer = new Transfer(stream, send, Promise.promise());
-        waiting.add(transfer);
-        startWaiting();
+        Share share = request(send.expectedBytes());
+        sending.put(stream, share);
+        share.granted.future().onSuccess(granted -> encode(transfer));
         return transfer.sent.future();
     }
 
-    /** Frees the share of a stream at once, whatever becomes of the writes that its socket has queued. */
-    void onEnded(Stream stream) {
-        waiting.removeIf(transfer -> transfer.stream == stream);
-        release(stream);
+    /** Runs a decoder on a worker thread, once there is room for the copy that it makes of its frame. */
+    Future<Frame> decode(int frameBytes, Callable<Frame> decoder) {
+        Share share = request(frameBytes);
+        return share.granted
+                .future()
+                .compose(granted -> context.executeBlocking(decoder))
+                .andThen(decoded -> release(share));
     }
 
-    private void release(Stream stream) {
-        Transfer transfer = running.remove(stream);
-        if (transfer != null) {
-            usedBytes -= transfer.send.expectedBytes();
-            context.runOnContext(next -> startWaiting());
+    /** Frees the share of a stream at once, whatever becomes of the writes that its socket has queued. */
+    void stopSending(Stream stream) {
+        Share share = sending.remove(stream);
+        if (share != null) {
+            release(share);
         }
     }
 
-    private void startWaiting() {
-        for (Iterator<Transfer> transfers = waiting.iterator(); transfers.hasNext(); ) {
-            Transfer transfer = transfers.next();
-            long bytes = transfer.send.expectedBytes();
-            if (usedBytes + bytes <= maxBytes || usedBytes <= maxBytes / 4) {
-                transfers.remove();
-                running.put(transfer.stream, transfer);
-                usedBytes += bytes;
-                encode(transfer);
+    private Share request(long bytes) {
+        Share share = new Share(bytes, Promise.promise());
+        waiting.add(share);
+        grantWaiting();
+        return share;
+    }
+
+    private void release(Share share) {
+        if (!waiting.remove(share)) {
+            usedBytes -= share.bytes;
+            context.runOnContext(next -> grantWaiting());
+        }
+    }
+
+    private void grantWaiting() {
+        for (Share share : List.copyOf(waiting)) {
+            boolean fits = usedBytes + share.bytes <= maxBytes || usedBytes <= maxBytes / 4;
+            if (fits && waiting.remove(share)) {
+                usedBytes += share.bytes;
+                share.granted.complete();
             }
         }
     }
@@ -97,7 +114,7 @@ final class LongFrames {
     }
 
     private void finish(Transfer transfer, Future<Void> result) {
-        release(transfer.stream);
+        stopSending(transfer.stream);
         transfer.sent.handle(result);
     }
 }

@@ -71,6 +71,26 @@ final class OpenStreams {
     }
 
     /**
+     * Whether the incomplete frame of a stream will fit beside the other large ones. This is known from their lengths,
+     * before they take the memory. Lengths that an unauthenticated sender could announce do not count.
+     */
+    boolean hasRoomForFrameOf(Stream stream) {
+        if (stream.reader().announcedBytes() <= StreamLimits.FIRST_FRAME_BYTES) {
+            return true;
+        }
+        long totalBytes = 0;
+        long largestBytes = 0;
+        for (Stream each : streams.values()) {
+            long bytes = Math.max(each.reader().announcedBytes(), each.waitingBytes());
+            if (bytes > StreamLimits.FIRST_FRAME_BYTES) {
+                totalBytes += bytes;
+                largestBytes = Math.max(largestBytes, bytes);
+            }
+        }
+        return totalBytes - largestBytes <= limits.maxOtherHeldBytes();
+    }
+
+    /**
      * The stream that holds most of an incomplete frame, if all together hold too much; else null. Frames that wait to be decoded count as well. They are not
      * given up: their memory is free as soon as the node has them.
      */

@@ -31,7 +31,7 @@ public final class StreamCounters {
         return openFailures.sum();
     }
 
-    /** Connections closed because there were too many. */
+    /** Connections closed because there were too many, or too many large frames. */
     public long refused() {
         return refused.sum();
     }

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param maxHeldBytes the most memory for frames of all connections that are incomplete or wait to be decoded; above it, the
  *     connection with the longest incomplete one is closed
  * @param maxOtherHeldBytes the same for all of those connections but the one that holds most
- * @param maxSendingBytes the most memory for long frames that are being encoded or written; above it, they wait
+ * @param maxCodingBytes the most memory for encoding, writing and decoding long frames; above it, they wait
  * @param maxAccepted the most accepted connections; above it, one that has sent no complete frame is closed, else the
  *     new one
  * @param maxAcceptedPerHost the most accepted connections from one address
@@ -24,7 +24,7 @@ record StreamLimits(
         int maxFirstFrameBytes,
         long maxHeldBytes,
         long maxOtherHeldBytes,
-        long maxSendingBytes,
+        long maxCodingBytes,
         int maxAccepted,
         int maxAcceptedPerHost,
         int maxOpened,
@@ -47,9 +47,10 @@ record StreamLimits(
                 Math.min(maxFrameBytes, FIRST_FRAME_BYTES),
                 // A frame of more than a third of the heap could not be decoded anyway.
                 Math.max(Math.min(maxFrameBytes, heapBytes / 3), heapBytes / 8),
-                // The largest collection takes an eighth of a small heap, which has room for one in each direction.
-                heapBytes / 12,
-                heapBytes / 5,
+                // The largest collection takes an eighth of a small heap, which has room for two copies of it: one
+                // that has arrived, and one that is being decoded or sent.
+                heapBytes / 20,
+                heapBytes / 6,
                 256,
                 64,
                 64,

@@ -69,7 +69,7 @@ public final class Streams implements StreamTransport {
         this.context = context;
         this.limits = limits;
         this.streams = new OpenStreams(limits);
-        this.longFrames = new LongFrames(context, limits.maxSendingBytes());
+        this.longFrames = new LongFrames(context, limits.maxCodingBytes());
         int idleMillis = (int) limits.idle().toMillis();
         this.server = vertx.createNetServer(
                 new NetServerOptions().setIdleTimeout(idleMillis).setIdleTimeoutUnit(TimeUnit.MILLISECONDS));
@@ -283,6 +283,9 @@ public final class Streams implements StreamTransport {
         } else if (!sound) {
             counters.malformed.increment();
             end(stream);
+        } else if (!streams.hasRoomForFrameOf(stream)) {
+            counters.refused.increment();
+            end(stream);
         } else if (stream.reader().heldBytes() > 0) {
             if (stream.isProgress(piece.length())) {
                 node.onProgress(stream.number());
@@ -318,7 +321,7 @@ public final class Streams implements StreamTransport {
                 stream.pause();
                 node.onProgress(stream.number());
                 long timer = vertx.setPeriodic(PROGRESS_MILLIS, id -> node.onProgress(stream.number()));
-                context.executeBlocking(() -> stream.isClosed() ? frame : node.decode(frame)).onComplete(decoded -> {
+                longFrames.decode(length, () -> stream.isClosed() ? frame : node.decode(frame)).onComplete(decoded -> {
                     vertx.cancelTimer(timer);
                     stream.passed(length);
                     stream.resume();
@@ -387,7 +390,7 @@ public final class Streams implements StreamTransport {
     private void forget(Stream stream) {
         stopFirstFrameTimer(stream);
         streams.remove(stream);
-        longFrames.onEnded(stream);
+        longFrames.stopSending(stream);
     }
 
     private void stopFirstFrameTimer(Stream stream) {

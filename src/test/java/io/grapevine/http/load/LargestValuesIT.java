@@ -30,6 +30,9 @@ final class LargestValuesIT {
     @AfterEach
     void stop() {
         nodes.forEach(NodeProcess::close);
+        for (NodeProcess node : nodes) {
+            assertThat(node.outputOfItsOwn()).doesNotContain("OutOf");
+        }
     }
 
     @Test
@@ -96,9 +99,6 @@ final class LargestValuesIT {
     }
 
     private String redis(int node, String... words) throws Exception {
-        for (NodeProcess each : nodes) {
-            assertThat(each.outputOfItsOwn()).doesNotContain("OutOf");
-        }
         Call call = Call.of(words[0], Call.RESP, () -> LimitCalls.command(words));
         return loads.get(node).sendAlone(call.gets("200|400")).start();
     }

@@ -338,6 +338,44 @@ class StreamsTest {
     }
 
     @Test
+    void refusesASecondLargeFrameByItsLengthAndFinishesTheFirst() throws Exception {
+        int length = 4 << 20;
+        Side side = new Side(new StreamLimits(length, 1_000, 4L * length, length / 2, length, 6, 4, 3,
+                Patience.TIME.multipliedBy(2), Patience.TIME, Patience.TIME));
+        Socket first = connect(side);
+        sendFrame(first, side);
+        Socket second = connect(side);
+        sendFrame(second, side);
+        new DataOutputStream(first.getOutputStream()).writeInt(length);
+        first.getOutputStream().write(new byte[length - 1]);
+        Patience.soon().until(() -> side.progress.get() > 0);
+
+        new DataOutputStream(second.getOutputStream()).writeInt(length);
+        writeAndExpectEnd(second, 1);
+
+        first.getOutputStream().write(0);
+        assertThat(side.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).hasSize(length);
+    }
+
+    @Test
+    void decodingWaitsForTheMemoryOfAFrameThatIsBeingSent() throws Exception {
+        Side side = new Side(holding(MAX_FRAME_BYTES));
+        try (Socket stalled = connect(side)) {
+            sendFrame(stalled, side);
+            side.streams.execute(Outputs.sendLong(2, 32 << 20, () -> new byte[32 << 20]));
+            assertThat(stalled.getInputStream().read()).isEqualTo(2);
+
+            DataOutputStream out = new DataOutputStream(connect(side).getOutputStream());
+            out.writeInt(400_000);
+            out.write(new byte[400_000]);
+            // The second notice says that the frame is still waiting.
+            Patience.soon().until(() -> side.progress.get() > 1 || side.decoded.get() > 0);
+            assertThat(side.decoded).hasValue(0);
+        }
+        assertThat(side.frames.poll(Patience.SECONDS, TimeUnit.SECONDS)).hasSize(400_000);
+    }
+
+    @Test
     void firstFrameOfAnAcceptedConnectionMustBeShort() throws Exception {
         Side side = new Side(new StreamLimits(MAX_FRAME_BYTES, 1_000, MAX_FRAME_BYTES, MAX_FRAME_BYTES,
                 MAX_FRAME_BYTES, 6, 4, 3, Duration.ofSeconds(10), Duration.ofSeconds(10), Duration.ofMillis(500)));
