@@ -1,4 +1,4 @@
-package io.grapevine.http.load;
+package io.grapevine.load;
 
 import io.grapevine.config.MemoryPlan;
 import io.grapevine.testkit.ConfigText;

@@ -1,8 +1,8 @@
-package io.grapevine.http.load;
+package io.grapevine.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.http.load.LoadClient.Response;
+import io.grapevine.load.LoadClient.Response;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import java.net.InetSocketAddress;

@@ -1,4 +1,4 @@
-package io.grapevine.http.load;
+package io.grapevine.load;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.util.stream.Collectors.joining;
