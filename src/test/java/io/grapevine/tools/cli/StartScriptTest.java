@@ -89,6 +89,9 @@ final class StartScriptTest {
         Map<String, String> environment = Map.of("JAVA_HOME", home.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", cache.toString());
         List<String> start = List.of("sh", SCRIPT.toString(), "run", "a.json");
 
+        run(environment, List.of("sh", SCRIPT.toString(), "run", "--check", "a.json"));
+        assertThat(cache).as("a check starts no rehearsal").doesNotExist();
+
         assertThat(run(environment, start).output.lines()).startsWith(G1).endsWith("-jar", jar.toString(), "run", "a.json");
         run(environment, start);
         await().atMost(Patience.TIME).until(() -> files(cache).size() == 1 && files(cache).get(0).matches("[0-9-]+"));
