@@ -1,11 +1,16 @@
 package io.grapevine.http.syntax;
 
 import io.netty.buffer.ByteBuf;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 
 /** Checks that bytes are valid UTF-8 (RFC 3629: no overlong forms, no surrogates, nothing past U+10FFFF). */
 public final class Utf8 {
 
     private static final int PIECE_BYTES = 8_192;
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+    private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
 
     private Utf8() {}
 
@@ -32,6 +37,11 @@ public final class Utf8 {
     private static int endOfValid(byte[] bytes, int from, int to) {
         int i = from;
         while (i < to) {
+            if (to - i >= Long.BYTES && ((long) WORDS.get(bytes, i) & HIGH_BITS) == 0) {
+                // Eight characters of ASCII.
+                i += Long.BYTES;
+                continue;
+            }
             int length = sequenceLength(bytes, i, to);
             if (length == 0) {
                 break;
