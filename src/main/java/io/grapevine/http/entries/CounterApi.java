@@ -11,19 +11,24 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.Problem;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.ConditionalHeaders;
-import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
+import io.grapevine.http.syntax.RequestTarget;
 import io.grapevine.http.syntax.Ttls;
 import io.vertx.core.http.HttpHeaders;
 import java.math.BigInteger;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Answers {@code POST /v1/counters/{key}}, which adds to an entry as {@code INCRBY} does. For one event loop. */
 public final class CounterApi {
 
+    private record Addition(@Nullable String query, long amount, long min, long max, long ttlNanos) {}
+
     private final NativeApi entries;
     private final WriteOptionsParser parser = new WriteOptionsParser();
+    /** A rate limiter sends the same query with each request. */
+    private @Nullable Addition last;
 
     public CounterApi(NativeApi entries) {
         this.entries = entries;
@@ -36,6 +41,18 @@ public final class CounterApi {
                     "key",
                     "the key has " + key.length + " bytes; allowed for a counter: 1 to " + TypedValues.MAX_KEY_BYTES);
         }
+        String query = RequestTarget.query(exchange.request().uri());
+        Addition addition = last != null && Objects.equals(last.query, query) ? last : parse(exchange, query);
+        last = addition;
+        Precondition precondition =
+                ConditionalHeaders.of(exchange.request().headers()).precondition();
+        EntryWrite write = EntryWrite.increment(key, addition.amount, addition.ttlNanos)
+                .withPrecondition(precondition)
+                .within(addition.min, addition.max);
+        entries.writeAndRead(exchange, write, result -> answer(exchange, write, result));
+    }
+
+    private Addition parse(HttpExchange exchange, @Nullable String rawQuery) throws BadRequestException {
         Query query = exchange.query();
         Long amount = query.number("add");
         if (amount == null) {
@@ -51,12 +68,7 @@ public final class CounterApi {
             // Every addition keeps the TTL.
             ttlNanos = WriteOptions.DEFAULT_TTL;
         }
-        Precondition precondition =
-                ConditionalHeaders.of(exchange.request().headers()).precondition();
-        EntryWrite write = EntryWrite.increment(key, amount, ttlNanos)
-                .withPrecondition(precondition)
-                .within(min, max);
-        entries.writeAndRead(exchange, write, result -> answer(exchange, write, result));
+        return new Addition(rawQuery, amount, min, max, ttlNanos);
     }
 
     private static void answer(HttpExchange exchange, EntryWrite write, WriteResult result) {
@@ -71,12 +83,9 @@ public final class CounterApi {
         if (result.isDone()) {
             CacheEntry counter = result.written();
             exchange.header(HttpHeaders.ETAG, exchange.loop().etags().of(counter));
-            exchange.answer(200, MediaType.JSON, JsonText.write(64, json -> {
-                json.writeStartObject();
-                json.writeNumberField("sum", Long.parseLong(counter.text()));
-                JsonText.writeTtl(json, counter.ttlNanos());
-                json.writeEndObject();
-            }));
+            CharSequence ttl = counter.ttlNanos() == WriteOptions.FOREVER ? "null" : Ttls.header(counter.ttlNanos());
+            long sum = Long.parseLong(counter.text());
+            exchange.answer(200, MediaType.JSON, "{\"sum\":" + sum + ",\"ttl\":" + ttl + "}");
             return;
         }
         BigInteger sum = new BigInteger(entry == null ? "0" : entry.text()).add(BigInteger.valueOf(write.amount));

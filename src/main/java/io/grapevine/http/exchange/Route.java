@@ -296,7 +296,12 @@ public enum Route {
 
     /** Whether one of its methods obeys this parameter. */
     public boolean has(Parameter parameter) {
-        return operations.stream().anyMatch(operation -> operation.parameters().contains(parameter));
+        for (int i = 0; i < operations.size(); i++) {
+            if (operations.get(i).parameters().contains(parameter)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
