@@ -64,6 +64,15 @@ public final class ClusterMembers {
         return lastRunsIn(MemberState.DEAD);
     }
 
+    /** The dead members, and while this node is disconnected, all others that had not left. */
+    public List<MemberRecord> unreachable() {
+        if (membership.connected()) {
+            return dead();
+        }
+        return ClusterSize.remaining(membership.members(), map.self(), membership::isLaterRun).stream()
+                .filter(member -> !member.origin().equals(map.self())).toList();
+    }
+
     /** The members whose last runs have left the cluster, by their names. */
     public List<MemberRecord> left() {
         return lastRunsIn(MemberState.LEFT);

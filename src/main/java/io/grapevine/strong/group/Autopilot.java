@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A voter that is stopped or dead keeps its seat until another node takes it, because it may return with its log. The quorum of voters with disks is lowered
  * only by an operator, who removes or forgets a voter, or names fewer. Voters without disks, and those of a group that favors availability, also give up their seats
- * if they would otherwise take the majority with them when they stop. A voter without a disk that has left the
- * cluster can never vote again, so its seat is removed if no node takes it.
+ * if they would otherwise take the majority with them when they stop. A voter without a disk that has
+ * stopped can never vote again, so its seat is removed if no node takes it.
  */
 public final class Autopilot {
 
@@ -114,8 +114,7 @@ public final class Autopilot {
 
     /** Whether a voter without a disk has left, and no node with its name has come back as in a rolling restart. */
     private boolean isScaledAway(Voter voter) {
-        return !voter.isDurable() && peers.hasLeft(voter)
-                && peers.silentNanos(voter.name()) > Seats.REPLACEMENT_DELAY_NANOS;
+        return peers.hasStoppedForGood(voter) && peers.silentNanos(voter.name()) > Seats.REPLACEMENT_DELAY_NANOS;
     }
 
     /**

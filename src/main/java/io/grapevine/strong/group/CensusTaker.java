@@ -79,7 +79,8 @@ public final class CensusTaker {
         if (peers.isReplaced(voter)) {
             return voter.isDurable() && !settings.favorsAvailability() && !hasKeptState(voter, group) ? Presence.DISK_LOST : Presence.GONE;
         }
-        return !voter.isDurable() && peers.hasLeft(voter) || peers.isDead(voter) && isSilenceEnough(voter, group, latest) ? Presence.GONE : Presence.ABSENT;
+        boolean isGone = peers.hasStoppedForGood(voter) || peers.isDead(voter) && isSilenceEnough(voter, group, latest);
+        return isGone ? Presence.GONE : Presence.ABSENT;
     }
 
     /** Whether a voter with a new identity still has its disk: it has joined a later generation, or has only lost what it had not synced. */

@@ -215,6 +215,12 @@ public final class Peers {
         return of(runOf(voter)) == null && member != null && member.state() == MemberState.LEFT;
     }
 
+    /** Whether a voter has stopped without a disk. One that has only disconnected has left too, but keeps its log. */
+    boolean hasStoppedForGood(Voter voter) {
+        MemberRecord member = member(voter);
+        return !voter.isDurable() && hasLeft(voter) && member != null && member.can(MemberTraits.KEEPS_NOTHING);
+    }
+
     /** Whether gossip has given up on a node, and it is silent here too. It may still run behind a partition. */
     boolean isDead(Voter voter) {
         return of(runOf(voter)) == null && !isLiving(runOf(voter));
@@ -241,7 +247,8 @@ public final class Peers {
      */
     List<String> deadMembers(boolean mayHaveGroup) {
         long capability = mayHaveGroup ? MemberTraits.STRONG_LOG : MemberTraits.STRONG_KEYS;
-        return members.dead().stream().filter(member -> member.traits() == null || member.can(capability))
+        return members.unreachable().stream()
+                .filter(member -> member.traits() == null || member.can(capability))
                 .map(MemberRecord::name).toList();
     }
 

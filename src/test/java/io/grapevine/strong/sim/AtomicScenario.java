@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Bytes;
+import io.grapevine.node.Node;
 import io.grapevine.node.atomic.AtomicEntry;
 import io.grapevine.node.atomic.Condition;
 import io.grapevine.node.atomic.LockEntry;
@@ -68,6 +69,17 @@ final class AtomicScenario {
             run.simulator.run(25 * SECOND);
             assertThat(status(run, 1, acquire(HOUR_MILLIS))).isEqualTo(Status.UNAVAILABLE);
             assertThat(status(run, 5, acquire(HOUR_MILLIS))).isEqualTo(Status.DONE);
+        });
+    }
+
+    @Test
+    void aDisconnectedNodeStartsNoLogOfItsOwn() {
+        simulate(3, false, run -> {
+            startAsleep(run);
+            node(run, 1).driver().run(Node::disconnect);
+            run.simulator.run(5 * SECOND);
+            assertThat(status(run, 1, acquire(HOUR_MILLIS))).isEqualTo(Status.UNAVAILABLE);
+            assertThat(status(run, 3, acquire(HOUR_MILLIS))).isEqualTo(Status.DONE);
         });
     }
 

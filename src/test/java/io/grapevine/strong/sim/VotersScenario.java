@@ -9,6 +9,7 @@ import static io.grapevine.strong.sim.Stories.start;
 import static io.grapevine.strong.sim.Stories.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.node.Node;
 import io.grapevine.strong.Recovery;
 import io.grapevine.testkit.Slow;
 import java.util.ArrayList;
@@ -107,6 +108,28 @@ final class VotersScenario {
             run.faults.stop(node(run, 1));
             run.faults.stop(node(run, 2));
             awaitVoters(run, "n3");
+            run.settle(run.workload);
+            run.checkLinearizable(operation -> true);
+            assertThat(run.leader().strong().view().generation()).isEqualTo(1);
+        });
+    }
+
+    /** A node that disconnects announces that it has left, but keeps its log. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "20, false"})
+    void aNodeWaitsForTwoVotersThatHaveDisconnected(int secondsBetween, boolean areNamed) {
+        simulate(3, areNamed, run -> {
+            start(run);
+            run.clients.call(run.leader(), List.of(run.workload.increment()));
+            node(run, 1).driver().run(Node::disconnect);
+            run.simulator.run(secondsBetween * SECOND);
+            assertThat(voters(run)).hasSize(3);
+            node(run, 2).driver().run(Node::disconnect);
+            run.simulator.run(20 * SECOND);
+            assertThat(run.cluster.leader()).isNull();
+
+            node(run, 1).driver().run(Node::connect);
+            node(run, 2).driver().run(Node::connect);
             run.settle(run.workload);
             run.checkLinearizable(operation -> true);
             assertThat(run.leader().strong().view().generation()).isEqualTo(1);
