@@ -32,15 +32,17 @@ final class OperatorMutants {
                         "replication.writes().setSyncWait(reply);",
                         "replication.writes().setSyncWait(null);"),
                 inserted(
-                        "SIGTERM hands nothing over",
-                        "node/Node.java",
-                        "public boolean isDrained(Now now) {",
-                        "if (now != null) return true;"),
+                                "SIGTERM hands nothing over",
+                                "node/Node.java",
+                                "public boolean isDrained(Now now) {",
+                                "if (now != null) return true;")
+                        .from(12),
                 inserted(
-                        "a snapshot loads no entry",
-                        "crdt/SnapshotMerge.java",
-                        "public void mergeEntry(Now now, VersionedEntry version) {",
-                        "if (now != null) return;"),
+                                "a snapshot loads no entry",
+                                "crdt/SnapshotMerge.java",
+                                "public void mergeEntry(Now now, VersionedEntry version) {",
+                                "if (now != null) return;")
+                        .from(11),
                 inserted(
                         "a session misses the key that it has created",
                         SESSION,
