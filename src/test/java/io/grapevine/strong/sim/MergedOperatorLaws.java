@@ -47,7 +47,8 @@ final class MergedOperatorLaws {
         "850318, a successor expired with the removed value that a stale node had merged it with",
         "850528, a removed field came back when the successor of its hash expired",
         "850866, a queued touch reported a removal as an overwrite",
-        "850941, an expired field came back when the successor of its hash expired"
+        "850941, an expired field came back when the successor of its hash expired",
+        "1280497, the model expected a field to outlive the latest TTL of its hash"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();

@@ -115,6 +115,13 @@ final class MergedTtls {
         if (setter == use || keptByUse != null && keptByUse.get(setter.number)) {
             return true;
         }
+        // A touch is for its whole value, also for an element that had expired on its node and was renewed elsewhere.
+        if (setter.kind == Kind.TOUCH
+                && setter.knew(use)
+                && !use.beginnings.isEmpty()
+                && setter.beginnings.containsAll(use.beginnings)) {
+            return true;
+        }
         return setter.isConcurrentWith(use)
                 && use.beginnings.stream()
                         .anyMatch(beginning -> setter.beginnings.contains(beginning)
