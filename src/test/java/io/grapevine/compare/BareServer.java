@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /**
  * The upper limit for HTTP: a Vert.x server without a map, which sends the same bytes as a node. Arguments: the port and the
@@ -102,6 +103,8 @@ final class BareServer extends VerticleBase {
     }
 
     private static CharSequence date() {
-        return HttpHeaders.createOptimized(DateTimeFormatter.RFC_1123_DATE_TIME.format(ZonedDateTime.now(ZoneOffset.UTC)));
+        // RFC_1123_DATE_TIME leaves out the leading zero of the day, which HTTP requires.
+        DateTimeFormatter format = DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT);
+        return HttpHeaders.createOptimized(format.format(ZonedDateTime.now(ZoneOffset.UTC)));
     }
 }
