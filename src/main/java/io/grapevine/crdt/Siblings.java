@@ -153,7 +153,16 @@ final class Siblings {
         if (entry.kind() != EntryKind.TYPED) {
             return true;
         }
-        return !entry.isEmptied() && copiesBeside(entry).stream().noneMatch(other -> !other.isHidden() && !other.isExpired(nowNanos) && isBefore(other, entry));
+        List<Entry> others = copiesBeside(entry);
+        if (entry.isEmptied() || others.isEmpty()) {
+            return !entry.isEmptied();
+        }
+        List<Entry> versions = new ArrayList<>(others);
+        versions.removeIf(other -> other.isHidden() || other.isExpired(nowNanos));
+        boolean isFirst = versions.stream().noneMatch(other -> isBefore(other, entry));
+        versions.add(entry);
+        // By the same rule, SiblingEvents has reported the key as removed.
+        return isFirst && !entries.values().current(versions).isEmpty();
     }
 
     /** Removes entries that a write has replaced. Returns their dots, after those given. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.HybridClock;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.EvictionMode;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.HashValue;
@@ -159,6 +160,33 @@ final class SuccessiveValuesScenario {
         }
         run(1);
         assertThat(requireNonNull(first.peek(KEY, first.nanos())).expiresAtNanos()).isEqualTo(deadlineNanos);
+    }
+
+    /** A mirror that listed such a key would keep it, because the feed has reported its removal already. */
+    @ParameterizedTest
+    @EnumSource(names = {"HASH", "SET", "SORTED_SET", "LIST"})
+    void aKeyIsNotListedWhileItsTombstoneStandsBesideTheRemovedVersion(TypedValue.Type type) {
+        add(first, type, 0, HOUR);
+        cluster.awaitEqual();
+        cluster.isolate(2);
+        second.remove(KEY, Precondition.NONE);
+        VersionedEntry tombstone = second.driver()
+                .call((node, now) -> node.staging().siblings(now, second.key(KEY)).get(0).version(now));
+        assertThat(listed(away)).hasSize(1);
+
+        // A repair brings live versions before dead dots.
+        away.driver().run((node, now) -> node.map().merge(now, tombstone, List.of()));
+
+        assertThat(away.peek(KEY, away.nanos())).isNull();
+        assertThat(listed(away)).isEmpty();
+    }
+
+    private static List<KeyPage.Row> listed(ByteKeyCache cache) {
+        PageScan scan = cache.scans().list(new KeyQuery(KEY, new byte[0], 10));
+        while (scan.step()) {
+            // Each step reads some keys.
+        }
+        return scan.page().entries();
     }
 
     @Test
