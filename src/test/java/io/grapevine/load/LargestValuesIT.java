@@ -30,6 +30,10 @@ final class LargestValuesIT {
     @AfterEach
     void stop() {
         nodes.forEach(NodeProcess::close);
+        assertNoNodeRanOutOfMemory();
+    }
+
+    private void assertNoNodeRanOutOfMemory() {
         for (NodeProcess node : nodes) {
             assertThat(node.outputOfItsOwn()).doesNotContain("OutOf");
         }
@@ -99,6 +103,7 @@ final class LargestValuesIT {
     }
 
     private String redis(int node, String... words) throws Exception {
+        assertNoNodeRanOutOfMemory();
         Call call = Call.of(words[0], Call.RESP, () -> LimitCalls.command(words));
         return loads.get(node).sendAlone(call.gets("200|400")).start();
     }
