@@ -161,7 +161,7 @@ final class Siblings {
         versions.removeIf(other -> other.isHidden() || other.isExpired(nowNanos));
         boolean isFirst = versions.stream().noneMatch(other -> isBefore(other, entry));
         versions.add(entry);
-        // By the same rule, SiblingEvents has reported the key as removed.
+        // If tombstones cover all versions, the change feed has already reported the key as removed.
         return isFirst && !entries.values().current(versions).isEmpty();
     }
 

@@ -133,7 +133,7 @@ final class FrameReader {
         return at + count;
     }
 
-    /** The sizes are halves of the length, so that the last two arrays together take one and a half frames. */
+    /** Grows through a quarter and a half of the frame's length, so that the last copy needs 1.5 times that length. */
     private int capacity(int neededBytes) {
         int capacity = length;
         while (capacity > 2L * neededBytes) {

@@ -112,7 +112,7 @@ public final class Autopilot {
         return settings.voters().isEmpty() && remove(nextSurplus(voters, staying));
     }
 
-    /** Whether a voter without a disk has left, and no node with its name has come back as in a rolling restart. */
+    /** Whether a voter without a disk has stopped, and no node with its name has returned as in a rolling restart. */
     private boolean isScaledAway(Voter voter) {
         return peers.hasStoppedForGood(voter) && peers.silentNanos(voter.name()) > Seats.REPLACEMENT_DELAY_NANOS;
     }

@@ -241,7 +241,8 @@ public final class Peers {
     }
 
     /**
-     * The names of the members that gossip has given up on, and that may be voters behind a partition.
+     * The names of the members that are dead or that this node has disconnected from,
+     * and that may be voters behind a partition.
      *
      * @param mayHaveGroup false if no group is known, and the dead are too few to found one for atomic keys. Then only members count whose configs have strong keys
      */
