@@ -111,11 +111,13 @@ public final class Commands {
                 "It has lines such as 'url = https://node-1:8443, https://node-2:8443'. An option overrides a variable, and a variable overrides the file.",
                 "",
                 "Exit status: 0 done; 1 a file on this machine cannot be read or written; 2 the command line or a setting is wrong;"
-                + " 3 the key does not exist, or one of several; 4 the node refused: a missing permission, a failed condition, a value that is too large;"
+                + " 3 at least one of the keys does not exist;"
+                + " 4 the node refused: a missing permission, a failed condition, a value that is too large;"
                 + " 5 no node answered, or it could not do this at the moment; 6 'verify' has found a value that was changed;"
                 + " 7 'trial' has found a violated guarantee; 8 'doctor' has found a problem.",
                 "",
-                "'grapevine COMMAND --help' says more about a command. Some commands have an alias: set, del, keys, info, stats, start."
+                "'grapevine COMMAND --help' says more about a command. Some commands have an alias: set for put,"
+                + " del for rm, keys for ls, info for cluster, stats for top, and start for run."
             })
     private static final class Top implements Runnable {
 
