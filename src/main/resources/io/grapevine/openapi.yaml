@@ -934,6 +934,7 @@ paths:
       operationId: disconnectNode
       tags: [Admin]
       summary: Disconnect the node from its peers
+      description: The node goes on serving clients, as in a partition. Its peers still count it for majorities.
       parameters: [{$ref: '#/components/parameters/Node'}]
       responses:
         '200':

@@ -47,7 +47,7 @@ final class ThisNode implements MaintainedNode, ReadingNode {
     @Override
     public boolean isComplete() {
         List<MemberRecord> members = driver.call((node, now) -> node.view(now)).members();
-        return members.stream().allMatch(member -> member.state() == MemberState.LEFT || member.state() == MemberState.ALIVE);
+        return members.stream().allMatch(member -> member.hasStopped() || member.state() == MemberState.ALIVE);
     }
 
     @Override

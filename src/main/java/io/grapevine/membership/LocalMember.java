@@ -38,6 +38,17 @@ final class LocalMember {
                 record.ready(), record.state(), null, new MemberTraits(traits.capabilities() | bit, traits.labels()));
     }
 
+    /** To be called just before the new state is announced, which raises the incarnation. */
+    void setDisconnected(boolean isDisconnected) {
+        MemberTraits traits = record.traits();
+        if (traits == null) {
+            return;
+        }
+        long others = traits.capabilities() & ~MemberTraits.DISCONNECTED;
+        long capabilities = isDisconnected ? others | MemberTraits.DISCONNECTED : others;
+        record = record.withTraits(new MemberTraits(capabilities, traits.labels()));
+    }
+
     void move(Address gossip, String http) {
         record = new MemberRecord(record.name(), record.origin(), record.startMillis(), gossip, http, record.incarnation() + 1, record.ready(),
                 record.state(), null, record.traits());

@@ -265,14 +265,23 @@ public final class Membership {
         }
         long nanos = now.nanos();
         mode = Mode.CONNECTED;
+        self.setDisconnected(false);
         self.announce(MemberState.ALIVE);
         parts.broadcasts.clear();
         parts.admission.restart(nanos);
         restartDetection(nanos);
     }
 
-    /** Announces {@code LEFT}, then sends nothing until {@link #connect}. */
+    /** Announces {@code LEFT}, then sends nothing until {@link #connect}. The others still count this member. */
     public void disconnect(Now now) {
+        if (mode == Mode.CONNECTED) {
+            self.setDisconnected(true);
+        }
+        withdraw(now);
+    }
+
+    /** Announces {@code LEFT} like a node that stops, and then sends nothing. */
+    public void withdraw(Now now) {
         leave(now);
         mode = Mode.SILENT;
     }

@@ -64,18 +64,17 @@ public final class ClusterMembers {
         return lastRunsIn(MemberState.DEAD);
     }
 
-    /** The dead members, and while this node is disconnected, all others that had not left. */
+    /** The dead and the disconnected members. While this node is disconnected, all others that had not stopped. */
     public List<MemberRecord> unreachable() {
-        if (membership.connected()) {
-            return dead();
-        }
         return ClusterSize.remaining(membership.members(), map.self(), membership::isLaterRun).stream()
-                .filter(member -> !member.origin().equals(map.self())).toList();
+                .filter(member -> !member.origin().equals(map.self()))
+                .filter(member -> !membership.connected() || !member.state().isLiving())
+                .toList();
     }
 
-    /** The members whose last runs have left the cluster, by their names. */
-    public List<MemberRecord> left() {
-        return lastRunsIn(MemberState.LEFT);
+    /** The members whose last runs have stopped in order, by their names. */
+    public List<MemberRecord> stopped() {
+        return lastRunsIn(MemberState.LEFT).stream().filter(MemberRecord::hasStopped).toList();
     }
 
     private List<MemberRecord> lastRunsIn(MemberState state) {
@@ -108,8 +107,9 @@ public final class ClusterMembers {
     }
 
     /**
-     * How many members the cluster has, this one included. Those that have left do not count, and dead ones do: if only the living counted,
-     * both halves of a cut cluster would find a majority. Runs of one node are one member.
+     * How many members the cluster has, this one included. Those that have stopped in order do not count. Dead and
+     * disconnected ones do: if only the living counted, both halves of a cut cluster would find a majority.
+     * Runs of one node are one member.
      */
     public int count() {
         return ClusterSize.of(membership.members(), map.self(), membership::isLaterRun);

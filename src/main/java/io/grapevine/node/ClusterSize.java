@@ -2,7 +2,6 @@ package io.grapevine.node;
 
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,10 +25,10 @@ final class ClusterSize {
         return remaining(records, self, order).size();
     }
 
-    /** The last run of each member that has not left. */
+    /** The last run of each member that has not stopped in order. */
     static List<MemberRecord> remaining(List<MemberRecord> records, Origin self, RunOrder order) {
         return lastRuns(records, self, order).stream()
-                .filter(record -> record.state() != MemberState.LEFT || record.origin().equals(self))
+                .filter(record -> !record.hasStopped() || record.origin().equals(self))
                 .toList();
     }
 

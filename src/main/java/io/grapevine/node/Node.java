@@ -528,7 +528,7 @@ public final class Node {
     void refuse(Now now) {
         lifecycle.onRefused();
         replication.disconnect(now);
-        membership.disconnect(now);
+        membership.withdraw(now);
     }
 
     // ---- outputs

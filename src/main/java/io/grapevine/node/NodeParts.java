@@ -69,8 +69,9 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.startMillis() < membership.self().startMillis();
         });
-        replication.gossip().setReportsAbsenceTo(peer -> {
-            MemberRecord member = replication.expiry().isAnyAbsent() ? membership.member(peer) : null;
+        replication.gossip().setMissesMember(replication.expiry()::isAnyAbsent);
+        replication.gossip().setReadsAllFlags(peer -> {
+            MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.NAMED_VALUES);
         });
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {

@@ -61,6 +61,14 @@ public record MemberRecord(
         return traits != null && (traits.capabilities() & capability) != 0;
     }
 
+    /**
+     * Whether the member has stopped in order. One that has disconnected is in the state {@code LEFT} too, but still
+     * accepts writes, like the other side of a partition.
+     */
+    public boolean hasStopped() {
+        return state == MemberState.LEFT && !can(MemberTraits.DISCONNECTED);
+    }
+
     /** Whether both members have told their regions, and these are different. */
     public boolean isFarFrom(MemberRecord other) {
         String here = region();

@@ -50,10 +50,12 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long OF_PREVIOUS_RELEASE =
             2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 58 | 1L << 59 | 1L << 62;
     /**
-     * The member ranks versions by the beginnings of their values, and reads
-     * {@link ReplicationMessage.Gossip#missesMember}. Only without {@link #ONE_WRITER}.
+     * The member ranks versions by the beginnings of their values, and reads the flags {@code missesMember} and
+     * {@code skipsReceiver} of {@link ReplicationMessage.Gossip}. Only without {@link #ONE_WRITER}.
      */
     public static final long NAMED_VALUES = 1L << 44;
+    /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
+    public static final long DISCONNECTED = 1L << 45;
     /** What each node of this release announces. */
     public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | NAMED_VALUES;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */

@@ -323,6 +323,8 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param digestTag equal for nodes that compute the same digests, because their {@code gossip.salt} is the same; 0
      *     if it is not sent, as before version 3 of the protocol
      * @param missesMember whether the sender knows of an absent member. Build 56d1196f cannot read the message if so
+     * @param skipsReceiver whether the sender's writes have given up waiting for the receiver. Build 56d1196f cannot
+     *     read that either
      */
     record Gossip(
             long digest,
@@ -334,7 +336,8 @@ public sealed interface ReplicationMessage extends NodeMessage {
             long wallMillis,
             long seenCount,
             int digestTag,
-            boolean missesMember)
+            boolean missesMember,
+            boolean skipsReceiver)
             implements ReplicationMessage {
 
         public Gossip {
@@ -342,10 +345,10 @@ public sealed interface ReplicationMessage extends NodeMessage {
             require(seenCount >= 0, "a count is at least 0");
         }
 
-        /** The message of a sender that misses no member. */
+        /** The message of a sender that misses no member, and waits for the receiver. */
         public Gossip(long digest, long liveBytes, int membersHash, boolean busy, boolean ready, boolean full,
                 long wallMillis, long seenCount, int digestTag) {
-            this(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag, false);
+            this(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag, false, false);
         }
     }
 

@@ -585,13 +585,17 @@ final class DeltaQueue {
         }
     }
 
+    /** The peer has sent its digest, so it runs. If nothing is queued for it, writes wait for it again. */
+    void onGossip() {
+        isInSync |= isIdle();
+    }
+
     /**
      * The peer holds the same entries as this node. That acknowledges everything in flight, and waiting changes need not be sent. It says nothing about the
      * peer's clock, so a reply that waits for a clock update needs a real acknowledgement.
      */
     void onEqual(Now now) {
         backoff = 0;
-        isInSync |= isIdle();
         if (isIdle() || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())) {
             return;
         }

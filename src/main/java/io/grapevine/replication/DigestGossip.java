@@ -5,6 +5,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,8 @@ public final class DigestGossip {
     private final ReplicationOutput wire;
 
     private int membersHash;
-    private Predicate<Origin> reportsAbsenceTo = peer -> false;
+    private Predicate<Origin> readsAllFlags = peer -> false;
+    private BooleanSupplier missesMember = () -> false;
     private boolean mustAskAll;
     private long lastDigest;
     private int activeIntervals = ACTIVE_INTERVALS;
@@ -66,9 +68,14 @@ public final class DigestGossip {
         membersHash = hash;
     }
 
-    /** Sets which peers are told that this node {@linkplain Gossip#missesMember misses a member}. */
-    public void setReportsAbsenceTo(Predicate<Origin> peers) {
-        reportsAbsenceTo = peers;
+    /** Sets which peers can read {@link Gossip#missesMember} and {@link Gossip#skipsReceiver}. */
+    public void setReadsAllFlags(Predicate<Origin> peers) {
+        readsAllFlags = peers;
+    }
+
+    /** Sets the source of {@link Gossip#missesMember}. */
+    public void setMissesMember(BooleanSupplier isAnyAbsent) {
+        missesMember = isAnyAbsent;
     }
 
     /** Something has changed, so that digests may differ. */
@@ -79,6 +86,9 @@ public final class DigestGossip {
     void onGossip(Now now, PeerState peerState, Gossip gossip) {
         peerState.isLoading = isLoading(peerState, gossip);
         peerState.onGossip(gossip);
+        if (peerState.deltaQueue != null) {
+            peerState.deltaQueue.onGossip();
+        }
         backlog.onGossip(now, peerState, gossip);
         catchUp.onGossip(now, peerState, gossip);
         if (gossip.digest() == map.digest()) {
@@ -185,7 +195,8 @@ public final class DigestGossip {
                 Math.max(0, now.wallMillis()),
                 map.seenCount(),
                 map.digestTag(),
-                peerState != null && reportsAbsenceTo.test(peerState.origin));
+                peerState != null && missesMember.getAsBoolean() && readsAllFlags.test(peerState.origin),
+                peerState != null && peerState.isSkipped() && readsAllFlags.test(peerState.origin));
     }
 
     /**

@@ -57,6 +57,6 @@ public final class PeerContact {
 
     private static boolean isGivenUp(PeerSummary peer) {
         PeerState state = peer.peerStateIfAny();
-        return state != null && state.deltaQueue != null && !state.deltaQueue.isInSync();
+        return state != null && state.isSkipped();
     }
 }

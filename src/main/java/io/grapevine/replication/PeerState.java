@@ -169,6 +169,11 @@ final class PeerState {
         return deltaQueue == null || deltaQueue.isIdle();
     }
 
+    /** Whether writes have given up waiting for the peer, and it has not caught up since. */
+    boolean isSkipped() {
+        return deltaQueue != null && !deltaQueue.isInSync();
+    }
+
     /** Whether this node has to acknowledge deltas of the peer. */
     boolean hasPendingAck() {
         return ackTracker != null && ackTracker.hasPendingAck();

@@ -288,8 +288,8 @@ public final class Replication {
             }
         } else if (message instanceof Gossip said) {
             if (peerState != null) {
-                resync.onGossip(
-                        now, peerState, said.membersHash() == gossip.membersHash(), said.digest() == map.digest());
+                boolean hasSameMembers = said.membersHash() == gossip.membersHash();
+                resync.onGossip(now, peerState, said.skipsReceiver(), hasSameMembers, said.digest() == map.digest());
                 gossip.onGossip(now, peerState, said);
             }
         } else if (message instanceof Announce announce) {

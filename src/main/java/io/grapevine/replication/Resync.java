@@ -11,15 +11,16 @@ import java.util.TreeSet;
  * Finds out when a node that was paused or isolated has the writes that it missed. It only observes gossip and
  * anti-entropy, and starts neither.
  *
- * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write. So a
- * comparison counts only if the peer has reported the same member table before. Where writes wait for the peers, the
- * node needs a comparison with each ready peer of its region. In a larger region, any ready peer is enough.
+ * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write, and one
+ * that has given up on it does not wait for it. So a comparison counts only if the peer has reported before that it has
+ * the same member table, and does not skip this node. Where writes wait for the peers, the node needs a comparison with
+ * each ready peer of its region. In a larger region, any ready peer is enough.
  */
 public final class Resync {
 
     private final ReplicationSettings settings;
     private final Regions regions;
-    /** When each peer first reported the same member table as this node's. */
+    /** When each peer first reported the same member table as this node's, and did not skip it. */
     private final Map<Origin, Long> agreedNanos = new TreeMap<>();
 
     private final Set<Origin> compared = new TreeSet<>();
@@ -43,8 +44,11 @@ public final class Resync {
         compared.clear();
     }
 
-    void onGossip(Now now, PeerState peer, boolean hasSameMembers, boolean hasSameDigest) {
-        if (isNeeded && (hasSameMembers || !isDirect())) {
+    void onGossip(Now now, PeerState peer, boolean skipsThisNode, boolean hasSameMembers, boolean hasSameDigest) {
+        if (skipsThisNode) {
+            agreedNanos.remove(peer.origin);
+            compared.remove(peer.origin);
+        } else if (isNeeded && (hasSameMembers || !isDirect())) {
             agreedNanos.putIfAbsent(peer.origin, now.nanos());
             if (hasSameDigest) {
                 compared.add(peer.origin);

@@ -36,7 +36,7 @@ final class ConsistencyMutants {
                 Mutant.ofTest("acks: who waits for the living waits for the dead", COPIES, "whoWaitsForTheLivingDoesNotWaitForAMemberThatDies")
                         .edit("replication/CopyQueries.java", "waiting.forEach(CopyQuery::checkLiving);", ""),
                 Mutant.ofTest("acks: only the living make a majority", "node.ClusterSizeTest", "countsTheDeadAndNotThoseThatLeft")
-                        .edit("node/ClusterSize.java", "record.state() != MemberState.LEFT", "record.state().isLiving()"),
+                        .edit("node/ClusterSize.java", "!record.hasStopped()", "record.state().isLiving()"),
                 Mutant.ofTest("majority: a member that has something newer agrees", "node.MajorityReadScenario", "aReadSeesWhatAMajorityHolds")
                         .edit("replication/MajorityReads.java", "theirs != null && map.dots().state(theirs) == OrMap.State.UNKNOWN", "false"),
                 Mutant.ofTest("majority: a member that knows of the end agrees", "node.MajorityReadScenario", "aReadSeesARemovalThatAMajorityHolds")

@@ -1,9 +1,12 @@
 package io.grapevine.node;
 
+import static io.grapevine.crdt.VersionedEntry.FOREVER;
 import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
 import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.replication.SyncWait;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -82,6 +85,78 @@ final class StalenessLaws {
         victim.pause(nanos);
         write(nanos + 8 * SECOND, members.subList(1, 3), List.of(victim));
         assertThat(isStale(victim)).isFalse();
+    }
+
+    /** The peers still work off their queues when the node's first comparison ends, and do not wait for it yet. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aNodeThatWasPausedIsStaleUntilWritesWaitForItAgain(long seed) {
+        List<Member> members = start(seed, 3);
+        Member victim = members.get(0);
+        Random random = new Random(seed);
+        long nanos = 1_500 * MILLI + random.nextLong(2 * SECOND);
+        victim.pause(nanos);
+        for (long end = cluster.nanos() + nanos + 5 * SECOND; cluster.nanos() < end; ) {
+            // With an odd seed, one peer has nothing more to send after the pause.
+            Member writer = members.get(seed % 2 == 0 || victim.isPaused() ? 1 + random.nextInt(2) : 1);
+            String key = "key-" + random.nextInt(200);
+            String value = cluster.nanos() + "x".repeat(random.nextInt(3_000));
+            putAndAwaitReply(writer, key, value);
+            if (!victim.isPaused() && !isStale(victim)) {
+                assertThat(value.equals(victim.value(key)))
+                        .as("the fresh node has the last write")
+                        .isTrue();
+            }
+            cluster.run(random.nextLong(10 * MILLI));
+        }
+        assertThat(isStale(victim)).isFalse();
+    }
+
+    private void putAndAwaitReply(Member member, String key, String value) {
+        SyncWait reply = new SyncWait();
+        member.input((node, now) -> {
+            node.writes().beginCall(reply);
+            node.writes().put(now, node.map().key(key.getBytes(UTF_8)), "text/plain", value.getBytes(UTF_8), FOREVER);
+            node.writes().endCall();
+        });
+        cluster.await("a reply", 2 * SECOND, reply::isDone);
+    }
+
+    @Test
+    void aNodeWhosePeersHaveDisconnectedIsAMinority() {
+        List<Member> members = start(1, 3);
+        Member last = members.get(0);
+        members.get(1).disconnect();
+        write(3 * SECOND, List.of(last, members.get(2)), List.of());
+        members.get(2).disconnect();
+        cluster.run(3 * SECOND);
+        assertThat(members).allMatch(member -> member.node().members().count() == 3);
+        assertThat(members).allMatch(this::isStale);
+
+        last.put("only-here", "v");
+        last.input(Node::drain);
+        cluster.run(SECOND);
+        assertThat(last.node().isDrained(cluster.now())).isFalse();
+        members.get(1).connect();
+        cluster.await("the handover", 10 * SECOND, () -> last.node().isDrained(cluster.now()));
+        assertThat(members.get(1).shows("only-here")).isTrue();
+    }
+
+    @Test
+    void aDisconnectedMemberCountsUntilItIsForgottenOrConnectsAndStops() {
+        List<Member> members = start(1, 3);
+        Member last = members.get(0);
+        members.get(1).disconnect();
+        members.get(2).disconnect();
+        cluster.run(3 * SECOND);
+        members.get(1).connect();
+        cluster.run(5 * SECOND);
+        members.get(1).leave();
+        cluster.run(5 * SECOND);
+        assertThat(last.node().members().count()).isEqualTo(2);
+        last.input((node, now) -> node.forgetMember(now, members.get(2).name));
+        assertThat(last.node().members().count()).isEqualTo(1);
+        assertThat(isStale(last)).isFalse();
     }
 
     @Test

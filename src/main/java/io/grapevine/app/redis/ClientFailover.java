@@ -82,7 +82,7 @@ final class ClientFailover {
     }
 
     private static boolean hasMajorityLeft(List<String> voters, ClusterMembers members) {
-        long leftCount = members.left().stream().map(MemberRecord::name).filter(voters::contains).count();
+        long leftCount = members.stopped().stream().map(MemberRecord::name).filter(voters::contains).count();
         return leftCount > 0 && voters.size() - leftCount <= voters.size() / 2;
     }
 

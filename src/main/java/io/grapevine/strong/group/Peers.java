@@ -4,7 +4,6 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.node.ClusterMembers;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.strong.wire.AwakeClock;
 import io.grapevine.strong.wire.Fork;
@@ -209,13 +208,13 @@ public final class Peers {
                 && !isLiving(runOf(voter));
     }
 
-    /** Whether a node has announced that it leaves the cluster, and is silent. */
+    /** Whether a node has announced that it stops, and is silent. */
     boolean hasLeft(Voter voter) {
         MemberRecord member = member(voter);
-        return of(runOf(voter)) == null && member != null && member.state() == MemberState.LEFT;
+        return of(runOf(voter)) == null && member != null && member.hasStopped();
     }
 
-    /** Whether a voter has stopped without a disk. One that has only disconnected has left too, but keeps its log. */
+    /** Whether a voter has stopped without a disk. With build 56d1196f, only this bit rules out a disconnect. */
     boolean hasStoppedForGood(Voter voter) {
         MemberRecord member = member(voter);
         return !voter.isDurable() && hasLeft(voter) && member != null && member.can(MemberTraits.KEEPS_NOTHING);
@@ -241,7 +240,7 @@ public final class Peers {
     }
 
     /**
-     * The names of the members that are dead or that this node has disconnected from,
+     * The names of the members that are dead or disconnected from this node,
      * and that may be voters behind a partition.
      *
      * @param mayHaveGroup false if no group is known, and the dead are too few to found one for atomic keys. Then only members count whose configs have strong keys
