@@ -11,10 +11,10 @@ import java.util.TreeSet;
  * Finds out when a node that was paused or isolated has the writes that it missed. It only observes gossip and
  * anti-entropy, and starts neither.
  *
- * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write, and one
- * that has given up on it does not wait for it. So a comparison counts only if the peer has reported before that it has
- * the same member table, and does not skip this node. Where writes wait for the peers, the node needs a comparison with
- * each ready peer of its region. In a larger region, any ready peer is enough.
+ * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write, and
+ * one that has given up on it does not wait for it. So a comparison counts only if the peer has reported before that it
+ * has the same member table, and does not skip this node. Where writes wait for the peers, the node needs a comparison
+ * with each ready peer of its region. In a larger region, any ready peer is enough.
  */
 public final class Resync {
 

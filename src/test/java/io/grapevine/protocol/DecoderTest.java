@@ -269,7 +269,7 @@ final class DecoderTest {
         });
         refused("bits", out -> {
             out.u8(MessageKind.GOSSIP.code());
-            out.u8(16);
+            out.u8(32);
         });
     }
 
