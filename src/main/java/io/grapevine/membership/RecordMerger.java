@@ -93,7 +93,8 @@ final class RecordMerger {
     }
 
     /**
-     * Takes the traits of a member whose record had none. They never change, so it does not matter which record is newer. Records
+     * Takes the traits of a member whose record had none. They change only when it stops or disconnects,
+     * so for a live member it does not matter which record is newer. Records
      * in plain text come without them, which takes nothing away.
      */
     private void learnTraits(long nowNanos, MemberRow held, MemberRecord record) {

@@ -72,7 +72,7 @@ public final class ClusterMembers {
                 .toList();
     }
 
-    /** The members whose last runs have stopped in order, by their names. */
+    /** The members whose last runs have stopped gracefully, by their names. */
     public List<MemberRecord> stopped() {
         return lastRunsIn(MemberState.LEFT).stream().filter(MemberRecord::hasStopped).toList();
     }
@@ -107,7 +107,7 @@ public final class ClusterMembers {
     }
 
     /**
-     * How many members the cluster has, this one included. Those that have stopped in order do not count. Dead and
+     * How many members the cluster has, this one included. Those that have stopped gracefully do not count. Dead and
      * disconnected ones do: if only the living counted, both halves of a cut cluster would find a majority.
      * Runs of one node are one member.
      */

@@ -25,7 +25,7 @@ final class ClusterSize {
         return remaining(records, self, order).size();
     }
 
-    /** The last run of each member that has not stopped in order. */
+    /** The last run of each member that has not stopped gracefully. */
     static List<MemberRecord> remaining(List<MemberRecord> records, Origin self, RunOrder order) {
         return lastRuns(records, self, order).stream()
                 .filter(record -> !record.hasStopped() || record.origin().equals(self))

@@ -62,7 +62,7 @@ public record MemberRecord(
     }
 
     /**
-     * Whether the member has stopped in order. One that has disconnected is in the state {@code LEFT} too, but still
+     * Whether the member has stopped gracefully. One that has disconnected is in the state {@code LEFT} too, but still
      * accepts writes, like the other side of a partition.
      */
     public boolean hasStopped() {

@@ -4,7 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of itself once, for as long as its process runs. It travels with its record, from protocol version 3 on.
+ * What a member says of itself. It travels with its record, from protocol version 3 on. Only {@link #DISCONNECTED} and
+ * {@link #KEEPS_NOTHING} change while its process runs.
  *
  * <h2>Capabilities</h2>
  *

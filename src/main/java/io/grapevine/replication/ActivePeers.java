@@ -101,7 +101,7 @@ final class ActivePeers {
 
     /** Whether replies to writes wait for this peer: it is neither loading nor lagging. */
     static boolean isWaitedFor(PeerState peer) {
-        return !peer.isLoading && (peer.deltaQueue == null || peer.deltaQueue.isInSync());
+        return !peer.isLoading && !peer.isSkipped();
     }
 
     /** Lets the answer wait until a peer that is in sync has acknowledged the removals that are queued for it already. */

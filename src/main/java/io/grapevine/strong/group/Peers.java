@@ -214,7 +214,10 @@ public final class Peers {
         return of(runOf(voter)) == null && member != null && member.hasStopped();
     }
 
-    /** Whether a voter has stopped without a disk. With build 56d1196f, only this bit rules out a disconnect. */
+    /**
+     * Whether a voter has stopped without a disk. A node of build 56d1196f does not announce {@code DISCONNECTED}, so
+     * only {@code KEEPS_NOTHING} proves that it has stopped.
+     */
     boolean hasStoppedForGood(Voter voter) {
         MemberRecord member = member(voter);
         return !voter.isDurable() && hasLeft(voter) && member != null && member.can(MemberTraits.KEEPS_NOTHING);
