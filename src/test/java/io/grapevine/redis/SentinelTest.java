@@ -248,6 +248,17 @@ class SentinelTest {
         }
     }
 
+    @Test
+    void theLastNodeNamesNobodyWhenTheOtherVotersHaveDisconnected() {
+        try (Cluster cluster = Cluster.of(3, SentinelTest::withStrongPrefix)) {
+            awaitLeader(cluster);
+            cluster.client(1).must("POST", "/v1/cluster/disconnect", new byte[0]);
+            cluster.client(2).must("POST", "/v1/cluster/disconnect", new byte[0]);
+            soon().untilAsserted(() -> assertThat(ask(cluster.node(0), "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster"))
+                    .isEqualTo("null"));
+        }
+    }
+
     private static int rolePort(GrapevineNode node) {
         try (RespClient client = new RespClient(node.redis().port())) {
             return Integer.parseInt(client.run("INFO server").replaceAll("(?s).*grapevine_role_port:(\\d+).*", "$1"));
