@@ -10,7 +10,8 @@ import java.util.Objects;
 
 /**
  * A TCP connection to each peer for which replies wait, or which gets long entries. It tells a paused process from one
- * that has ended, because the operating system closes the connections of the latter at once.
+ * that has ended, because the operating system closes the connections of the latter at once, and refuses new ones.
+ * A closed connection alone proves nothing: a node closes all of its own after a pause.
  *
  * <p>It also carries the peer's deltas while they have a backlog. One frame then does the work of a dozen datagrams,
  * with one system call and one wake-up on each side, which saves a seventh of the CPU time under a load of writes.
@@ -24,7 +25,7 @@ final class PeerConnections {
     private static final long KEEP_ALIVE_NANOS = 4_000_000_000L;
     /** A connection that was not used for so long has probably ended for that reason. */
     private static final long IDLE_NANOS = 2 * KEEP_ALIVE_NANOS;
-    /** The shortest time between two attempts to connect to a peer. */
+    /** How long after the last attempt a write may connect to a peer again. */
     private static final long RETRY_NANOS = 1_000_000_000L;
     /** Every node answers it, and it asks for nothing. */
     private static final Pull KEEP_ALIVE = new Pull(0, List.of());
@@ -35,18 +36,23 @@ final class PeerConnections {
 
     /** The latest connection to a peer. */
     static final class PeerConnection {
+        private final PeerState peer;
         private final long stream;
         private long usedNanos;
         private boolean connected;
         private boolean alive;
+        /** Whether it replaces a connection that has just closed, and the peer has not answered over it yet. */
+        private boolean isProbe;
+
         private int unansweredCount;
         /** Whether the peer has answered all keep-alives at some time since the last loss. */
         private boolean carriesDeltas;
 
-        private PeerConnection(long stream, long nanos, boolean alive) {
+        private PeerConnection(PeerState peer, long stream, long nanos) {
+            this.peer = peer;
             this.stream = stream;
             this.usedNanos = nanos;
-            this.alive = alive;
+            this.alive = isAlive(peer);
         }
     }
 
@@ -61,13 +67,18 @@ final class PeerConnections {
             return;
         }
         if (latest == null || !open.containsKey(latest.stream)) {
-            PeerConnection next = new PeerConnection(wire.open(peer.address()), now.nanos(), isAlive(peer));
-            open.put(next.stream, next);
-            peer.connection = next;
+            connect(now, peer);
         } else if (latest.connected && now.nanos() - latest.usedNanos >= KEEP_ALIVE_NANOS) {
             latest.usedNanos = now.nanos();
             sendKeepAlive(latest);
         }
+    }
+
+    private PeerConnection connect(Now now, PeerState peer) {
+        PeerConnection connection = new PeerConnection(peer, wire.open(peer.address()), now.nanos());
+        open.put(connection.stream, connection);
+        peer.connection = connection;
+        return connection;
     }
 
     private void sendKeepAlive(PeerConnection connection) {
@@ -80,6 +91,7 @@ final class PeerConnections {
         PeerConnection connection = open.get(stream);
         if (connection != null && --connection.unansweredCount == 0) {
             connection.carriesDeltas = true;
+            connection.isProbe = false;
         }
     }
 
@@ -132,9 +144,17 @@ final class PeerConnections {
 
     void onClosed(Now now, long stream) {
         PeerConnection connection = open.remove(stream);
-        if (connection != null) {
-            connection.carriesDeltas = false;
-            connection.alive = now.nanos() - connection.usedNanos >= IDLE_NANOS;
+        if (connection == null) {
+            return;
+        }
+        connection.carriesDeltas = false;
+        if (now.nanos() - connection.usedNanos >= IDLE_NANOS) {
+            connection.alive = true;
+        } else if (connection.alive && !connection.isProbe) {
+            PeerConnection probe = connect(now, connection.peer);
+            probe.isProbe = true;
+        } else {
+            connection.alive = false;
         }
     }
 }

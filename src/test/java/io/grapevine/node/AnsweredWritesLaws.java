@@ -54,14 +54,9 @@ final class AnsweredWritesLaws {
 
     /** Sends a request, and returns whether all others had it when it was answered, as far as the node knows. */
     private boolean isSynced(Member member, String what, Request request) {
-        SyncWait answer = new SyncWait();
         boolean areAllLiving = areAllLiving(member);
         long unsynced = member.node().replication().counters().changesNotSynced();
-        member.input((node, now) -> {
-            node.writes().beginCall(answer);
-            request.to(node, now);
-            node.writes().endCall();
-        });
+        SyncWait answer = member.request(request::to);
         long took = cluster.await("an answer", LONGEST_ANSWER, answer::isDone);
         boolean isSynced = took < SECOND && areAllLiving && areAllLiving(member)
                 && member.node().replication().counters().changesNotSynced() == unsynced;

@@ -5,7 +5,6 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
@@ -42,13 +41,7 @@ final class AwaitedMembersLaws {
     }
 
     private long write(Member at, String key, byte[] value, long limit) {
-        SyncWait answer = new SyncWait();
-        at.input((node, now) -> {
-            node.writes().beginCall(answer);
-            node.writes().put(now, node.map().key(key.getBytes(UTF_8)), "text/plain", value, VersionedEntry.FOREVER);
-            node.writes().endCall();
-        });
-        return cluster.await("an answer", limit, answer::isDone);
+        return cluster.await("an answer", limit, at.requestPut(key, value)::isDone);
     }
 
     private boolean allShowTheLastWrite() {
@@ -93,6 +86,42 @@ final class AwaitedMembersLaws {
             write(cluster.members.get(i % 2), ALIVE);
             assertThat(allShowTheLastWrite() || i < 50).as("write %d", i).isTrue();
             cluster.run(2 * MILLI);
+        }
+    }
+
+    /** A node closes its connections after a pause. That says nothing about the processes of its peers. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aResumedNodeWaitsForASlowPeer(boolean hasWrittenBefore) {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
+            start(seed, MILLI / 10, MILLI);
+            Member resumed = cluster.members.get(0);
+            if (hasWrittenBefore) {
+                write(resumed, ALIVE);
+                cluster.run(20 * MILLI);
+            }
+            cluster.loss = 1;
+            SyncWait reply = resumed.requestPut("k", ("v" + ++written).getBytes(UTF_8));
+            cluster.loss = 0;
+            resumed.pause(2 * SECOND);
+            cluster.run(2 * SECOND - MILLI);
+            cluster.members.get(1).pause(200 * MILLI);
+            cluster.await("the reply", ALIVE, reply::isDone);
+            assertThat(allShowTheLastWrite()).as("seed %d", seed).isTrue();
+        }
+    }
+
+    @Test
+    void aWriteWaitsForAPeerThatHasClosedItsConnectionsAfterAPause() {
+        for (int seed : TestSize.seeds(1, SEEDS)) {
+            start(seed, MILLI / 10, MILLI);
+            Member writer = cluster.members.get(0);
+            write(writer, ALIVE);
+            cluster.run(20 * MILLI);
+            cluster.members.get(1).pause(1_200 * MILLI);
+            cluster.run(SECOND);
+            write(writer, ALIVE);
+            assertThat(allShowTheLastWrite()).as("seed %d", seed).isTrue();
         }
     }
 

@@ -72,21 +72,11 @@ final class FloodLaws {
         return node.map().key(key.getBytes(UTF_8));
     }
 
-    private static SyncWait request(Member member, BiConsumer<Node, Now> writes) {
-        SyncWait answer = new SyncWait();
-        member.input((node, now) -> {
-            node.writes().beginCall(answer);
-            writes.accept(node, now);
-            node.writes().endCall();
-        });
-        return answer;
-    }
-
     /** Returns whether the answer has waited for all peers. */
     private boolean isSynced(Member member, BiConsumer<Node, Now> writes) {
         cluster.await("the node runs", SECOND, () -> !member.isPaused());
         long unsynced = member.node().replication().counters().changesNotSynced();
-        SyncWait answer = request(member, writes);
+        SyncWait answer = member.request(writes);
         return cluster.await("an answer", 2 * SECOND, answer::isDone) < SECOND && member.node().replication().counters().changesNotSynced() == unsynced;
     }
 
@@ -216,7 +206,7 @@ final class FloodLaws {
         List<SyncWait> answers = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             int client = i;
-            answers.add(request(writer, (node, now) -> {
+            answers.add(writer.request((node, now) -> {
                 node.writes().put(now, key(node, "large" + client), "", new byte[areMessagesLarge ? 1 : 25_000], VersionedEntry.FOREVER);
                 publish(node, now, client, areMessagesLarge ? 25_000 : 10);
                 node.writes().put(now, key(node, "small" + client), "", new byte[1], VersionedEntry.FOREVER);

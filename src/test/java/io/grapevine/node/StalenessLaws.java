@@ -1,12 +1,10 @@
 package io.grapevine.node;
 
-import static io.grapevine.crdt.VersionedEntry.FOREVER;
 import static io.grapevine.tools.sim.SimulatedCluster.MILLI;
 import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.replication.SyncWait;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -101,7 +99,7 @@ final class StalenessLaws {
             Member writer = members.get(seed % 2 == 0 || victim.isPaused() ? 1 + random.nextInt(2) : 1);
             String key = "key-" + random.nextInt(200);
             String value = cluster.nanos() + "x".repeat(random.nextInt(3_000));
-            putAndAwaitReply(writer, key, value);
+            cluster.await("a reply", 2 * SECOND, writer.requestPut(key, value.getBytes(UTF_8))::isDone);
             if (!victim.isPaused() && !isStale(victim)) {
                 assertThat(value.equals(victim.value(key)))
                         .as("the fresh node has the last write")
@@ -110,16 +108,6 @@ final class StalenessLaws {
             cluster.run(random.nextLong(10 * MILLI));
         }
         assertThat(isStale(victim)).isFalse();
-    }
-
-    private void putAndAwaitReply(Member member, String key, String value) {
-        SyncWait reply = new SyncWait();
-        member.input((node, now) -> {
-            node.writes().beginCall(reply);
-            node.writes().put(now, node.map().key(key.getBytes(UTF_8)), "text/plain", value.getBytes(UTF_8), FOREVER);
-            node.writes().endCall();
-        });
-        cluster.await("a reply", 2 * SECOND, reply::isDone);
     }
 
     @Test

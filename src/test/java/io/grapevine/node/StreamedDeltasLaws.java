@@ -43,16 +43,12 @@ final class StreamedDeltasLaws {
     }
 
     private static SyncWait write(Member writer, String prefix, int valueBytes, long ttlNanos) {
-        SyncWait reply = new SyncWait();
-        writer.input((node, now) -> {
-            node.writes().beginCall(reply);
+        return writer.request((node, now) -> {
             for (int i = 0; i < BATCH; i++) {
                 byte[] key = (prefix + i).getBytes(UTF_8);
                 node.writes().put(now, node.map().key(key), "text/plain", new byte[valueBytes], ttlNanos);
             }
-            node.writes().endCall();
         });
-        return reply;
     }
 
     private long awaitReply(SyncWait reply) {
@@ -79,18 +75,14 @@ final class StreamedDeltasLaws {
 
     /** Each write has other bytes, so that no patch describes it. */
     private static SyncWait writeLong(Member writer, int keyCount, int valueBytes, SplittableRandom random) {
-        SyncWait reply = new SyncWait();
-        writer.input((node, now) -> {
-            node.writes().beginCall(reply);
+        return writer.request((node, now) -> {
             for (int i = 0; i < keyCount; i++) {
                 byte[] value = new byte[valueBytes];
                 random.nextBytes(value);
                 byte[] key = ("page-" + i).getBytes(UTF_8);
                 node.writes().put(now, node.map().key(key), "text/plain", value, VersionedEntry.FOREVER);
             }
-            node.writes().endCall();
         });
-        return reply;
     }
 
     @ParameterizedTest

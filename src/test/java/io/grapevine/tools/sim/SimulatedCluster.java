@@ -15,6 +15,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -83,6 +84,22 @@ public final class SimulatedCluster {
 
         public void put(String key, byte[] value, long ttlNanos) {
             input((node, now) -> node.writes().put(now, key(key), "text/plain", value, ttlNanos));
+        }
+
+        /** Makes the writes of one client request, and returns what its reply waits for. Not during a pause. */
+        public SyncWait request(BiConsumer<Node, Now> writes) {
+            SyncWait reply = new SyncWait();
+            input((node, now) -> {
+                node.writes().beginCall(reply);
+                writes.accept(node, now);
+                node.writes().endCall();
+            });
+            return reply;
+        }
+
+        public SyncWait requestPut(String key, byte[] value) {
+            return request(
+                    (node, now) -> node.writes().put(now, key(key), "text/plain", value, VersionedEntry.FOREVER));
         }
 
         public void remove(String key) {
