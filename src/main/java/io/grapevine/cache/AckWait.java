@@ -1,6 +1,8 @@
 package io.grapevine.cache;
 
+import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
+import io.grapevine.node.Node;
 import io.grapevine.replication.CopyQuery;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -27,7 +29,7 @@ public final class AckWait {
         return cache.driver().call((node, now) -> {
             boolean ended = written.removed() != null;
             Set<String> region = acks == Acks.REGION_MAJORITY ? node.members().inRegion() : null;
-            int needed = acks == Acks.LIVING ? node.replication().queries().livingCount() : acks.neededOf(region == null ? node.members().count() : region.size());
+            int needed = region == null ? needed(node, now, acks) : acks.neededOf(region.size());
             CopyQuery query = needed <= 1 || dot == null ? null
                     : acks == Acks.LIVING ? node.replication().queries().countLivingCopies(now, dot, ended, onReached)
                     : node.replication().queries().countCopies(now, dot, ended, needed, region, onReached);
@@ -37,6 +39,15 @@ public final class AckWait {
             }
             return new AckWait(() -> end(cache, query));
         });
+    }
+
+    private static int needed(Node node, Now now, Acks acks) {
+        if (acks == Acks.LIVING) {
+            return node.replication().queries().livingCount();
+        }
+        int ofMembers = acks.neededOf(node.members().count());
+        boolean needsMajority = acks == Acks.MAJORITY || acks == Acks.ALL;
+        return needsMajority ? Math.max(ofMembers, node.members().majority(now)) : ofMembers;
     }
 
     private static AckResult end(ByteKeyCache cache, CopyQuery query) {

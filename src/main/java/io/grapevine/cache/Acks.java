@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How many members have to hold a write before its caller goes on. The node that makes the write is one of them.
  *
- * <p>A majority is one of all members that have not left the cluster, whether they are alive or dead.
+ * <p>A majority is one of all members that have not left the cluster, whether they are alive or dead. For merged
+ * keys, seeds that the node has not heard from since its start count towards it too.
  */
 public final class Acks {
 

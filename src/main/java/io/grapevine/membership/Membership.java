@@ -558,9 +558,20 @@ public final class Membership {
         return parts.seeds.missing(now.nanos());
     }
 
-    /** The {@linkplain #missingSeeds missing seeds} that have never answered this node. */
-    public List<Address> unansweredSeeds(Now now) {
-        return parts.seeds.unanswered(now.nanos());
+    /**
+     * The seeds that have never answered this node, and whose address no member has, whether it is alive or not.
+     *
+     * @param onThisMachine whether to list those on this machine, or those on others
+     */
+    public List<Address> unknownSeeds(Now now, boolean onThisMachine) {
+        List<Address> unknown = parts.seeds.unanswered(now.nanos(), onThisMachine);
+        members().forEach(member -> unknown.remove(member.gossip()));
+        return unknown;
+    }
+
+    /** How many nodes the resolved seeds stand for. */
+    public int seedNodeCount() {
+        return parts.seeds.nodeCount();
     }
 
     /** Whether the seeds are known, and none of them is another node. */

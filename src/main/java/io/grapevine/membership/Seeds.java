@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -297,9 +298,15 @@ final class Seeds {
         return member != null && member.isLive() ? member.origin() : null;
     }
 
-    /** The missing seeds that have never answered. */
-    List<Address> unanswered(long nowNanos) {
-        List<Address> unanswered = missing(nowNanos);
+    /** How many nodes the seeds stand for, including this one if it is among them. */
+    int nodeCount() {
+        long found = seeds.values().stream().map(this::nodeAt).filter(Objects::nonNull).distinct().count();
+        return (int) found + vacant().size();
+    }
+
+    /** The seeds {@linkplain #withoutMember without a member} that have never answered. */
+    List<Address> unanswered(long nowNanos, boolean onThisMachine) {
+        List<Address> unanswered = withoutMember(nowNanos, onThisMachine);
         unanswered.removeIf(address -> seeds.get(address) != null && seeds.get(address).hasAnswered());
         return unanswered;
     }

@@ -28,12 +28,15 @@ public final class ClusterMembers {
     private final Membership membership;
     private final boolean awaitsAllSeeds;
     private final IntSupplier unresolvedSeedCount;
+    private final Majority majority;
 
-    ClusterMembers(OrMap map, Membership membership, NodeSettings settings, IntSupplier unresolvedSeedCount) {
+    ClusterMembers(OrMap map, Membership membership, NodeSettings settings, SeedProbes probes,
+            IntSupplier unresolvedSeedCount) {
         this.map = map;
         this.membership = membership;
         this.awaitsAllSeeds = settings.bootstrapExpect() == 0;
         this.unresolvedSeedCount = unresolvedSeedCount;
+        this.majority = new Majority(settings, membership, probes, unresolvedSeedCount);
     }
 
     /** This node's own record. */
@@ -93,8 +96,7 @@ public final class ClusterMembers {
             return List.of();
         }
         List<String> unknown = new ArrayList<>();
-        membership.unansweredSeeds(now).stream().filter(seed -> membership.members().stream().noneMatch(member -> member.gossip().equals(seed)))
-                .forEach(seed -> unknown.add("the seed " + seed));
+        membership.unknownSeeds(now, false).forEach(seed -> unknown.add("the seed " + seed));
         if (unresolvedSeedCount.getAsInt() > 0) {
             unknown.add("a seed without an address");
         }
@@ -115,6 +117,11 @@ public final class ClusterMembers {
         return ClusterSize.of(membership.members(), map.self(), membership::isLaterRun);
     }
 
+    /** How many nodes make a {@link Majority}. After a restart, that can be more than this node knows. */
+    public int majority(Now now) {
+        return majority.of(now, count());
+    }
+
     /** The names of the members, as {@link #count} counts them, that have the same region as this one. Those without a region are together. */
     public Set<String> inRegion() {
         String region = membership.self().region();
@@ -131,8 +138,8 @@ public final class ClusterMembers {
      * Begins a read that a majority of all members has to confirm: {@link MemberQueries#isConfirmed}. The caller has to
      * pass it to {@link MemberQueries#end(MajorityRead)}.
      */
-    public MajorityRead readFromMajority(Key key) {
-        return new MajorityRead(key.hash(), count() / 2 + 1, null);
+    public MajorityRead readFromMajority(Now now, Key key) {
+        return new MajorityRead(key.hash(), majority(now), null);
     }
 
     /** As {@link #readFromMajority}, for a majority of the members with the same region as this one. */

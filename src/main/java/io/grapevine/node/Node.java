@@ -89,7 +89,7 @@ public final class Node {
         events = parts.events;
         seedProbes = new SeedProbes(streams);
         lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), parts);
-        members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
+        members = new ClusterMembers(map, membership, settings, seedProbes, () -> unresolvedSeedCount);
         staleness = new StalenessCheck(parts, lifecycle, members);
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;

@@ -3,9 +3,14 @@ package io.grapevine.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.NodeClient;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +21,11 @@ class AcksTest {
 
     @AutoClose
     private static ServedNode node = ServedNode.start();
+
+    @BeforeAll
+    static void resolveSeeds() {
+        node.driver.onSeeds(List.of(), 0);
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "majority", "region-majority", "all", "living"})
@@ -44,6 +54,32 @@ class AcksTest {
         assertThat(removed.status()).isEqualTo(504);
         assertThat(removed.header("ETag")).isNull();
         assertThat(node.get("/v1/entries/few").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aNodeThatRestartsWhileItsSeedsAreCutOffIsNoMajority() throws IOException {
+        byte[] empty = {};
+        try (Cluster cluster = Cluster.of(3, config -> config)) {
+            Cluster.result(cluster.node(2).close());
+            cluster.client(0).must("POST", "/v1/cluster/disconnect", empty);
+            cluster.client(1).must("POST", "/v1/cluster/disconnect", empty);
+            cluster.startAgain(2, config -> config);
+            for (String acks : List.of("majority", "all")) {
+                NodeClient.Answer put = cluster.client(2)
+                        .call("PUT", "/v1/entries/key", empty, "Grapevine-Acks", acks, "Grapevine-Wait", "20ms");
+                assertThat(put.statusCode()).as(acks).isEqualTo(504);
+            }
+        }
+    }
+
+    @Test
+    void aNodeWithoutSeedsIsAMajorityFromItsStart() throws IOException {
+        try (Cluster cluster = Cluster.empty(1)) {
+            cluster.start(config -> config.seeds(List.of()));
+            NodeClient.Answer put =
+                    cluster.client(0).call("PUT", "/v1/entries/key", new byte[0], "Grapevine-Acks", "majority");
+            assertThat(put.statusCode()).isEqualTo(201);
+        }
     }
 
     /** Nothing was written, so nothing is counted. */

@@ -27,7 +27,8 @@ final class MajorityReadScenario {
     }
 
     private String read(Member member, String key) {
-        MajorityRead read = member.node().members().readFromMajority(member.node().map().key(key.getBytes(StandardCharsets.UTF_8)));
+        MajorityRead read = member.node().members()
+                .readFromMajority(cluster.now(), member.node().map().key(key.getBytes(StandardCharsets.UTF_8)));
         boolean[] confirmed = new boolean[1];
         for (int i = 0; i < 1_000 && !confirmed[0]; i++) {
             member.input((node, now) -> confirmed[0] = node.replication().queries().isConfirmed(now, read));
