@@ -26,14 +26,16 @@ final class DeadMembers {
     private final RandomGenerator random;
     private final MemberTable table;
     private final MembershipOutput outbox;
+    private final Seeds seeds;
     private long pingNanos = Deadlines.NEVER;
     private boolean isUrgent;
 
-    DeadMembers(MembershipContext common) {
+    DeadMembers(MembershipContext common, Seeds seeds) {
         this.settings = common.settings();
         this.random = common.random();
         this.table = common.table();
         this.outbox = common.outbox();
+        this.seeds = seeds;
     }
 
     /** A member has just been marked dead or left: pings start soon. */
@@ -77,6 +79,7 @@ final class DeadMembers {
 
     private void forget(MemberRow member) {
         table.forget(member);
+        seeds.onMemberForgotten(member.address());
         outbox.report(new MembershipEvent.Forgotten(member.record()));
     }
 

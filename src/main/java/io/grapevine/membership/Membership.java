@@ -559,7 +559,7 @@ public final class Membership {
     }
 
     /**
-     * The seeds that have never answered this node, and whose address no member has, whether it is alive or not.
+     * The seeds that have never answered this node, and at whose address it has never known a member.
      *
      * @param onThisMachine whether to list those on this machine, or those on others
      */

@@ -26,9 +26,9 @@ final class MembershipParts {
         suspicions = new Suspicions(common.settings(), common.random());
         detector = new FailureDetector(common, health);
         indirectProbes = new IndirectProbes(common);
-        deadMembers = new DeadMembers(common);
         conflicts = new NameConflicts(common);
         seeds = new Seeds(nowNanos, common);
+        deadMembers = new DeadMembers(common, seeds);
         introductions = new Introductions(common, seeds);
         addressCheck = new AddressCheck(common);
         admission = new Admission(nowNanos, common.settings());

@@ -72,6 +72,9 @@ final class Seeds {
         private @Nullable Seed twin;
         /** The node that answered last. It may advertise another address. */
         private @Nullable Origin answeredBy;
+        /** Whether a member had this address, and was forgotten. It may have joined without answering as a seed. */
+        private boolean isForgotten;
+
         private boolean isSelf;
         private long nextNanos;
         private long delayNanos;
@@ -147,6 +150,13 @@ final class Seeds {
         reportNanos = Deadlines.after(nowNanos, settings.joinTimeoutNanos());
         reported = List.of();
         schedule();
+    }
+
+    void onMemberForgotten(Address address) {
+        Seed seed = seeds.get(address);
+        if (seed != null) {
+            seed.isForgotten = true;
+        }
     }
 
     /** Whether a ping to a seed with this sequence number is unanswered. */
@@ -304,10 +314,13 @@ final class Seeds {
         return (int) found + vacant().size();
     }
 
-    /** The seeds {@linkplain #withoutMember without a member} that have never answered. */
+    /** The seeds {@linkplain #withoutMember without a member} that have neither answered nor been forgotten. */
     List<Address> unanswered(long nowNanos, boolean onThisMachine) {
         List<Address> unanswered = withoutMember(nowNanos, onThisMachine);
-        unanswered.removeIf(address -> seeds.get(address) != null && seeds.get(address).hasAnswered());
+        unanswered.removeIf(address -> {
+            Seed seed = seeds.get(address);
+            return seed != null && (seed.hasAnswered() || seed.isForgotten);
+        });
         return unanswered;
     }
 

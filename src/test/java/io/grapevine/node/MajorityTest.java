@@ -93,6 +93,20 @@ final class MajorityTest {
         assertThat(majority(members.get(0))).isEqualTo(1);
     }
 
+    /** The seed is a member already when it is resolved, so it never has to answer as a seed. */
+    @Test
+    void aForgottenSeedDoesNotCount() {
+        Member first = start(1).get(0);
+        Member second = start(1).get(0);
+        first.input((node, now) -> node.onSeeds(now, List.of(), 0));
+        first.input((node, now) -> node.onSeeds(now, addresses(List.of(first, second)), 0));
+        second.crash();
+        cluster.run(15 * SECOND);
+        assertThat(majority(first)).isEqualTo(2);
+        first.input((node, now) -> node.forgetMember(now, second.name));
+        assertThat(majority(first)).isEqualTo(1);
+    }
+
     @Test
     void localSeedsAtWhichNothingRunsDoNotCount() {
         cluster.setOneMachine(true);
