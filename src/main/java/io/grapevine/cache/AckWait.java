@@ -45,9 +45,11 @@ public final class AckWait {
         if (acks == Acks.LIVING) {
             return node.replication().queries().livingCount();
         }
+        if (acks == Acks.MAJORITY) {
+            return node.members().majority(now);
+        }
         int ofMembers = acks.neededOf(node.members().count());
-        boolean needsMajority = acks == Acks.MAJORITY || acks == Acks.ALL;
-        return needsMajority ? Math.max(ofMembers, node.members().majority(now)) : ofMembers;
+        return acks == Acks.ALL ? Math.max(ofMembers, node.members().majority(now)) : ofMembers;
     }
 
     private static AckResult end(ByteKeyCache cache, CopyQuery query) {
