@@ -117,7 +117,7 @@ public final class ClusterMembers {
         return ClusterSize.of(membership.members(), map.self(), membership::isLaterRun);
     }
 
-    /** How many nodes make a {@link Majority}. After a restart, that can be more than this node knows. */
+    /** How many nodes make a {@link Majority}. After a restart, that can exceed the number of known members. */
     public int majority(Now now) {
         return majority.of(now, count());
     }

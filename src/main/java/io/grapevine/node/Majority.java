@@ -48,7 +48,7 @@ final class Majority {
         long local = membership.unknownSeeds(now, true).stream()
                 .filter(seed -> !probes.wasRefused(seed))
                 .count();
-        // A single silent seed makes two nodes with this one.
+        // The seeds need not include this node, so one silent seed already means a cluster of two.
         int limit = Math.max(2, membership.seedNodeCount() + unresolved);
         return (int) Math.min(memberCount + remote + local + unresolved, limit);
     }

@@ -86,7 +86,7 @@ public final class SimulatedCluster {
             input((node, now) -> node.writes().put(now, key(key), "text/plain", value, ttlNanos));
         }
 
-        /** Makes the writes of one client request, and returns what its reply waits for. Not during a pause. */
+        /** Runs one client request, and returns what its reply waits for. The node must not be paused. */
         public SyncWait request(BiConsumer<Node, Now> writes) {
             SyncWait reply = new SyncWait();
             input((node, now) -> {
