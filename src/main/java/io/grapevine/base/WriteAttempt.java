@@ -14,7 +14,7 @@ public final class WriteAttempt {
 
     /** What the deadline and the key have done to an attempt. */
     public enum Verdict {
-        /** Nothing. A leader of the previous release, which ignores both, always says that. */
+        /** Nothing. */
         NONE,
         /** The write has changed something, and its reply is remembered under the key. */
         REMEMBERED,

@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class ValueOrder {
 
     private volatile CopyReader reader;
-    private volatile boolean ranksByLastWrite;
 
     public ValueOrder(CopyReader reader) {
         this.reader = reader;
@@ -35,16 +34,6 @@ public final class ValueOrder {
 
     CopyReader reader() {
         return reader;
-    }
-
-    /**
-     * Sets whether versions of different types rank by their own timestamps, as they do on nodes of build 56d1196f.
-     * Nodes that ranked them differently would each end the version that the other keeps.
-     */
-    public void setRanksByLastWrite(boolean byLastWrite) {
-        if (ranksByLastWrite != byLastWrite) {
-            ranksByLastWrite = byLastWrite;
-        }
     }
 
     public ValueId idOf(Version version) {
@@ -94,8 +83,7 @@ public final class ValueOrder {
                 return 0;
             }
         }
-        boolean byBeginning = mine.began() != theirs.began() && (one.isSameType(other) || !ranksByLastWrite);
-        int order = byBeginning
+        int order = mine.began() != theirs.began()
                 ? Long.compare(mine.began(), theirs.began())
                 : Long.compare(one.timestamp(), other.timestamp());
         return order != 0 ? order : one.origin().compareTo(other.origin()) >= 0 ? 1 : -1;

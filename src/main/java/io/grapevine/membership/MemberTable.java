@@ -4,7 +4,6 @@ import io.grapevine.base.Address;
 import io.grapevine.base.OpenAddressingIndex;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -31,7 +30,6 @@ final class MemberTable {
     private final List<MemberRow> live = new ArrayList<>();
     private final List<MemberRow> gone = new ArrayList<>();
     private int hash;
-    private int outdatedCount;
 
     @Nullable MemberRow get(Origin origin) {
         return byOrigin.get(origin);
@@ -65,16 +63,6 @@ final class MemberTable {
         return hash;
     }
 
-    /** Whether a live member is known to lack a capability that each node of this release has. */
-    boolean hasOutdated() {
-        return outdatedCount > 0;
-    }
-
-    private static int outdated(MemberRecord record) {
-        MemberTraits traits = record.traits();
-        return traits != null && (~traits.capabilities() & MemberTraits.OF_EACH_NODE) != 0 ? 1 : 0;
-    }
-
     /**
      * What a live member adds to the hash: origin and incarnation. The state is left out, as a suspicion ends within
      * seconds. Gone members are left out, as each node forgets them at its own time.
@@ -98,7 +86,6 @@ final class MemberTable {
         boolean sameKeys = member.name().equals(record.name()) && member.address().equals(record.gossip());
         if (sameKeys && member.isLive() && record.state().isLiving()) {
             hash += hashOf(record) - hashOf(member.record());
-            outdatedCount += outdated(record) - outdated(member.record());
             member.set(nowNanos, record);
             return;
         }
@@ -144,7 +131,6 @@ final class MemberTable {
             liveByName.put(member);
             liveByAddress.put(member);
             hash += hashOf(member.record());
-            outdatedCount += outdated(member.record());
         } else {
             gone.add(member);
         }
@@ -160,7 +146,6 @@ final class MemberTable {
             liveByName.removeValue(member);
             liveByAddress.removeValue(member);
             hash -= hashOf(member.record());
-            outdatedCount -= outdated(member.record());
         } else {
             gone.remove(member);
         }

@@ -495,11 +495,6 @@ public final class Membership {
         return table.live().size() + table.gone().size();
     }
 
-    /** Whether a peer is known to run the previous release. */
-    public boolean hasOutdatedPeer() {
-        return table.hasOutdated();
-    }
-
     /**
      * All known members, for a state exchange over TCP, split into one message per frame.
      *

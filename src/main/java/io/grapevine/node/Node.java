@@ -447,8 +447,6 @@ public final class Node {
             }
             events.add(EventMessages.of(event));
         }
-        map.values().setRanksByLastWrite(
-                membership.hasOutdatedPeer() || !membership.self().can(MemberTraits.NAMED_VALUES));
         replication.gossip().onMembersHash(membership.stateHash());
         replication.readiness().setAwaitsMemberList(membership.awaitsMemberList());
         boolean resolved = unresolvedSeedCount == 0;

@@ -70,10 +70,6 @@ final class NodeParts {
             return member != null && member.startMillis() < membership.self().startMillis();
         });
         replication.gossip().setMissesMember(replication.expiry()::isAnyAbsent);
-        replication.gossip().setReadsAllFlags(peer -> {
-            MemberRecord member = membership.member(peer);
-            return member != null && member.can(MemberTraits.NAMED_VALUES);
-        });
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;

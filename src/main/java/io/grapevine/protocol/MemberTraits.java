@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  *     2^38: its config has strong keys, and 2^39: its config names it as a voter
  * <li>2^40: reads framed messages about strong keys
  * <li>2^41: reads deltas from a TCP stream
+ * <li>2^44: ranks versions by the beginnings of their values, and reads all flags of {@link ReplicationMessage.Gossip}
  * <li>2^58: its clock follows that of others
  * <li>2^59: gives two values that one run has begun under the same key separate TTLs
  * <li>2^61: has sources (docs/SOURCES.md)
@@ -45,20 +46,15 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
     /**
-     * What each node of build 56d1196f announces, and looks for in its peers. A member that lacks one of these bits is
+     * What each node of build 36400ec5 announces, and looks for in its peers. A member that lacks one of these bits is
      * refused. The class comment explains them.
      */
     public static final long OF_PREVIOUS_RELEASE =
-            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 58 | 1L << 59 | 1L << 62;
-    /**
-     * The member ranks versions by the beginnings of their values, and reads the flags {@code missesMember} and
-     * {@code skipsReceiver} of {@link ReplicationMessage.Gossip}. Only without {@link #ONE_WRITER}.
-     */
-    public static final long NAMED_VALUES = 1L << 44;
+            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 58 | 1L << 59 | 1L << 62;
     /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
     public static final long DISCONNECTED = 1L << 45;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | NAMED_VALUES;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -322,9 +322,8 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param seenCount how many dots the sender has seen, of all origins
      * @param digestTag equal for nodes that compute the same digests, because their {@code gossip.salt} is the same; 0
      *     if it is not sent, as before version 3 of the protocol
-     * @param missesMember whether the sender knows of an absent member. Build 56d1196f cannot read the message if so
-     * @param skipsReceiver whether the sender's writes have given up waiting for the receiver. Build 56d1196f cannot
-     *     read that either
+     * @param missesMember whether the sender knows of an absent member
+     * @param skipsReceiver whether the sender's writes have given up waiting for the receiver
      */
     record Gossip(
             long digest,

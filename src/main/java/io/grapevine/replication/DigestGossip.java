@@ -6,7 +6,6 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,6 @@ public final class DigestGossip {
     private final ReplicationOutput wire;
 
     private int membersHash;
-    private Predicate<Origin> readsAllFlags = peer -> false;
     private BooleanSupplier missesMember = () -> false;
     private boolean mustAskAll;
     private long lastDigest;
@@ -66,11 +64,6 @@ public final class DigestGossip {
 
     public void onMembersHash(int hash) {
         membersHash = hash;
-    }
-
-    /** Sets which peers can read {@link Gossip#missesMember} and {@link Gossip#skipsReceiver}. */
-    public void setReadsAllFlags(Predicate<Origin> peers) {
-        readsAllFlags = peers;
     }
 
     /** Sets the source of {@link Gossip#missesMember}. */
@@ -195,8 +188,8 @@ public final class DigestGossip {
                 Math.max(0, now.wallMillis()),
                 map.seenCount(),
                 map.digestTag(),
-                peerState != null && missesMember.getAsBoolean() && readsAllFlags.test(peerState.origin),
-                peerState != null && peerState.isSkipped() && readsAllFlags.test(peerState.origin));
+                peerState != null && missesMember.getAsBoolean(),
+                peerState != null && peerState.isSkipped());
     }
 
     /**

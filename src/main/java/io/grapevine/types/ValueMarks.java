@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Stores the {@link ValueId} of a value among its {@link Writers}. A <em>mark</em> is a writer with a reserved run that
- * no cell refers to, so nodes of build 56d1196f pass it on and otherwise ignore it.
+ * no cell refers to.
  *
  * <pre>
  * since          run   last write        meaning
@@ -67,7 +67,7 @@ final class ValueMarks {
     /** Returns the writers with the marks of this id instead of their own. */
     static Writers write(Writers writers, ValueId id) {
         Writers marked = without(writers);
-        // Successive values can have these marks in common. Without the first mark, 56d1196f takes them for one value.
+        // Successive values can have these marks in common. The first mark tells them apart.
         boolean hasPredecessor =
                 id.endedUntil() > 0 && !id.isExclusive() || !id.expiredTtls().isEmpty();
         if ((hasPredecessor || id.firstBegan() != firstWrite(writers)) && id.firstBegan() > BEFORE_FIRST.since()) {

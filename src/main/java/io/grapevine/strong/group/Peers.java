@@ -214,13 +214,9 @@ public final class Peers {
         return of(runOf(voter)) == null && member != null && member.hasStopped();
     }
 
-    /**
-     * Whether a voter has stopped without a disk. A node of build 56d1196f does not announce {@code DISCONNECTED}, so
-     * only {@code KEEPS_NOTHING} proves that it has stopped.
-     */
+    /** Whether a voter has stopped without a disk. */
     boolean hasStoppedForGood(Voter voter) {
-        MemberRecord member = member(voter);
-        return !voter.isDurable() && hasLeft(voter) && member != null && member.can(MemberTraits.KEEPS_NOTHING);
+        return !voter.isDurable() && hasLeft(voter);
     }
 
     /** Whether gossip has given up on a node, and it is silent here too. It may still run behind a partition. */

@@ -24,7 +24,6 @@ public enum LogItem {
     /**
      * A committed record from the feed, with its index. Without a record, the entries up to that index only changed the
      * voters. A negative index is the negated clock skew of the batch's stamp in milliseconds: see {@code Downtime}.
-     * Release 56d1196f skips such an index, but could not open a log with another kind of item.
      */
     FED,
     /** The node has stopped in order, and has acknowledged nothing that is not in the log. */

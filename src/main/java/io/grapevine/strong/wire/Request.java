@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitedMillis how long ago the client sent it
  * @param commands empty for a read barrier
  * @param needsQuorum whether the leader has to commit a record before it answers, instead of relying on its lease
- * @param deadlineMillis as in {@link WriteAttempt}. A leader of the previous release ignores it, and the idempotency key
+ * @param deadlineMillis as in {@link WriteAttempt}
  */
 public record Request(Slot slot, long number, int attempt, int term, boolean mayRun, long sinceNumber,
         long waitedMillis, Payload commands, boolean needsQuorum, long deadlineMillis,
