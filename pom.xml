@@ -33,30 +33,31 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <vertx.version>5.2.3</vertx.version>
-    <!-- Newer than that of Vert.x: with epoll, 4.2.20 closes connections whose clients have ended their side, before they have all their answers. -->
+    <vertx.version>5.2.5</vertx.version>
+    <vertx-web.version>5.2.3</vertx-web.version>
+    <!-- The same as that of Vert.x, for the native transports. -->
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <commons-rng.version>1.6</commons-rng.version>
+    <commons-rng.version>1.7</commons-rng.version>
     <caffeine.version>3.3.1</caffeine.version>
     <guava.version>33.8.0-jre</guava.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.1</nimbus.version>
     <luaj.version>3.0.1</luaj.version>
     <microraft.version>0.9</microraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <!-- The model of Kubernetes 1.36. -->
-    <kubernetes.version>27.0.0</kubernetes.version>
+    <kubernetes.version>27.0.1</kubernetes.version>
     <!-- The model of the Prometheus Operator's objects; from 8 on it is for Jackson 3. -->
     <fabric8.version>7.9.0</fabric8.version>
     <!-- The last version that runs on Java 17. -->
@@ -177,7 +178,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
-      <version>${vertx.version}</version>
+      <version>${vertx-web.version}</version>
       <exclusions>
         <!-- As above. -->
         <exclusion>
@@ -322,7 +323,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web-client</artifactId>
-      <version>${vertx.version}</version>
+      <version>${vertx-web.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -369,7 +370,7 @@
     <dependency>
       <groupId>org.conscrypt</groupId>
       <artifactId>conscrypt-openjdk-uber</artifactId>
-      <version>2.9.0</version>
+      <version>2.10.0</version>
       <scope>test</scope>
     </dependency>
     <!-- What the benchmarks compare with. -->
@@ -389,7 +390,7 @@
     <dependency>
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna</artifactId>
-      <version>5.18.1</version>
+      <version>5.19.1</version>
       <scope>test</scope>
     </dependency>
     <!-- Two clients of Redis, which have to work with the Redis port. -->

@@ -21,7 +21,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same as that of Grapevine. -->
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
+    <vertx-web.version>5.2.3</vertx-web.version>
     <!-- These run once more, with all keys strong. -->
     <test.strong.tests>ThreeNodesTest, ConcurrentCallsTest, KitEventBusTest#testClusteredUnregistration+testSendString,
       KitMapTest#testMapReplaceIfPresentString+testMapPutTtl+testEntries+testMapRemove+testClear</test.strong.tests>
@@ -64,14 +65,14 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
-      <version>${vertx.version}</version>
+      <version>${vertx-web.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web-client</artifactId>
-      <version>${vertx.version}</version>
+      <version>${vertx-web.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
