@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 final class StaleNodeTest {
 
     private static final String STALE = "\r\ngrapevine-stale: true\r\n";
+    private static final String NO_STORE = "\r\ncache-control: no-store\r\n";
     private static final String CLOSE = "\r\nconnection: close\r\n";
     private static final String TOUCH = "POST /v1/touch/none?ttl=1m&values=true";
     private static final Pattern LENGTH = Pattern.compile("content-length: (\\d+)");
@@ -157,7 +158,7 @@ final class StaleNodeTest {
             awaitKind(feed, "stale");
             assertThat(call("GET /v1/entries/a", "")).contains(STALE).endsWith("\r\n\r\nw");
             for (String path : List.of("/v1/entries/none", "/v1/entries?prefix=a", "/cache/a")) {
-                assertThat(call("GET " + path, "")).as(path).contains(STALE);
+                assertThat(call("GET " + path, "")).as(path).contains(STALE, NO_STORE);
             }
             assertThat(http(0).ready()).isEqualTo(200);
             assertThat(call("GET /health/ready?fresh=true", ""))
@@ -229,6 +230,32 @@ final class StaleNodeTest {
         node(0).driver().run(Node::onRestored);
         soon().until(() -> isFresh(http(0)));
         assertThat(call("GET /v1/entries/none", "")).startsWith("http/1.1 404").doesNotContain(STALE);
+    }
+
+    @Test
+    void noCacheMayKeepAMarkedResponse() throws Exception {
+        start(1);
+        http(0).put("here", "1");
+        call("PUT /v1/entries/brief?ttl=1h", "1");
+        node(0).driver().run((node, now) -> node.onRestoring());
+        try (Connection connection = new Connection();
+                FeedClient feed = new FeedClient(node(0).http().port(), "prefix=", "Accept", "text/event-stream")) {
+            assertThat(List.of(
+                            connection
+                                    .send("GET /v1/entries/here", "", "If-None-Match: *")
+                                    .response(),
+                            connection.call("GET /v1/entries/here"),
+                            connection.call("GET /cache/here"),
+                            connection.call("PUT /v1/entries/new"),
+                            connection.call("POST /v1/counters/here?add=1")))
+                    .allSatisfy(response ->
+                            assertThat(response).startsWith("http/1.1 20").contains(STALE, NO_STORE));
+            assertThat(connection.call("GET /v1/entries/brief")).contains("cache-control: no-store, max-age=3");
+            assertThat(feed.head()).contains(" 200 ", "no-store");
+        }
+
+        node(0).driver().run(Node::onRestored);
+        soon().until(() -> call("GET /v1/entries/here", "", "If-None-Match: *").startsWith("http/1.1 304"));
     }
 
     @Test

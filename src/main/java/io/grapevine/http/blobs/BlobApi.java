@@ -73,9 +73,8 @@ final class BlobApi {
         }
         exchange.header(HttpHeaders.ETAG, etag(blob));
         exchange.header(HttpHeaders.CACHE_CONTROL, loop.freshness().of(blob.ttlNanos()));
-        if (conditions.isKnown(blob.version())) {
+        if (conditions.isKnown(blob.version()) && exchange.tryAnswerNotModified()) {
             service.noteRead(blob);
-            exchange.answer(304);
             return;
         }
         exchange.header(HttpHeaders.ACCEPT_RANGES, "bytes");

@@ -101,8 +101,7 @@ public final class NativeApi {
         exchange.header(HttpHeaders.ETAG, loop.etags().of(entry));
         exchange.header(HttpHeaders.CACHE_CONTROL, loop.freshness().of(entry));
         exchange.header(Ttls.HEADER, Ttls.header(entry.ttlNanos()));
-        if (conditions.isKnown(version)) {
-            exchange.answer(304);
+        if (conditions.isKnown(version) && exchange.tryAnswerNotModified()) {
             return;
         }
         // A part of a collection is found in its text, which a document does not need.

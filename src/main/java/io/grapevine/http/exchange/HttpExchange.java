@@ -502,8 +502,24 @@ public final class HttpExchange {
         return isLoading();
     }
 
+    /**
+     * Answers 304, unless the response would be marked as stale. A cache would add the mark to its stored response,
+     * where it would outlast every later 304 (RFC 9111 §3.2).
+     *
+     * @return false if the caller has to send the whole response
+     */
+    public boolean tryAnswerNotModified() {
+        if (isStale()) {
+            return false;
+        }
+        answer(304);
+        return true;
+    }
+
     private boolean isStale() {
-        if (isConfirmed || !route.usesLocalCopy()) {
+        if (response().headers().contains(ConsistencyHeaders.STALE)) {
+            return true;
+        } else if (isConfirmed || !route.usesLocalCopy()) {
             return false;
         }
         Staleness current = loop.service().cluster().staleness();
@@ -645,8 +661,10 @@ public final class HttpExchange {
         // A client that expects 100 Continue and gets an error may or may not send its body, so the start of its next request is unknown.
         closing |= status >= 400 && !continued && request.headers().contains(HttpHeaders.EXPECT);
         response.setStatusCode(status).putHeader(HttpHeaders.DATE, loop.date());
-        if (isStale()) {
-            response.putHeader(ConsistencyHeaders.STALE, "true");
+        // For a 304, tryAnswerNotModified has just found the node fresh.
+        if (status != 304 && isStale()) {
+            String cacheControl = Freshness.ofStale(response.headers().get(HttpHeaders.CACHE_CONTROL));
+            response.putHeader(ConsistencyHeaders.STALE, "true").putHeader(HttpHeaders.CACHE_CONTROL, cacheControl);
         }
         if ((request.method() == HttpMethod.GET || isHead()) && !response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
             response.putHeader(HttpHeaders.CACHE_CONTROL, Freshness.NO_CACHE);

@@ -114,7 +114,8 @@ public final class FastPathEntries {
             return false;
         } else if (entry == null) {
             byte[] problem = NotFoundBody.bytes(key);
-            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).staleIf(staleness.isStale()).noCache()
+            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).staleIf(staleness.isStale())
+                    .noCache(staleness.isStale())
                     .contentType(MediaType.PROBLEM).contentLength(problem.length).end(problem, 0, problem.length);
             countRead(false, nanos);
             return true;
@@ -124,7 +125,7 @@ public final class FastPathEntries {
         if (length > MAX_COPIED_BYTES) {
             return false;
         }
-        encoder.begin(OK).etag(entry).cacheControl(entry).ttl(entry).untrusted().date(loop.date())
+        encoder.begin(OK).etag(entry).cacheControl(entry, staleness.isStale()).ttl(entry).untrusted().date(loop.date())
                 .staleIf(staleness.isStale())
                 .contentType(loop.mediaTypes().of(entry).header()).contentLength(length).end(entry);
         countRead(true, nanos);
@@ -141,7 +142,7 @@ public final class FastPathEntries {
         if (problem == null && copy.etag() != null) {
             encoder.etag(copy.etag());
         }
-        encoder.noCache().cacheHit().untrusted().date(loop.date()).staleIf(staleness.isStale());
+        encoder.noCache(staleness.isStale()).cacheHit().untrusted().date(loop.date()).staleIf(staleness.isStale());
         if (problem == null) {
             encoder.contentType(loop.mediaTypes().headerOf(copy)).contentLength(copy.length()).end(copy);
         } else {

@@ -116,9 +116,11 @@ final class ResponseBuffer {
     /** Returns a copy with one more header in each response to a write, and releases the original. */
     private ByteBuf markedStale(ByteBuf all, int writes) {
         try {
-            ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + writes * ResponseEncoder.STALE.length);
+            int markBytes = ResponseEncoder.STALE.length + ResponseEncoder.NO_STORE.length;
+            ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + writes * markBytes);
             for (int i = 0; i < writes; i++) {
-                marked.writeBytes(all, writeEnds[i] - all.readerIndex()).writeBytes(ResponseEncoder.STALE);
+                marked.writeBytes(all, writeEnds[i] - all.readerIndex());
+                marked.writeBytes(ResponseEncoder.STALE).writeBytes(ResponseEncoder.NO_STORE);
             }
             return marked.writeBytes(all);
         } finally {

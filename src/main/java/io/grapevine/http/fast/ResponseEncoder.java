@@ -26,6 +26,7 @@ final class ResponseEncoder {
     private static final byte[] UNTRUSTED = ascii("\r\nx-content-type-options: " + UntrustedContent.TYPE_OPTIONS
             + "\r\ncontent-security-policy: " + UntrustedContent.POLICY);
     private static final byte[] NO_CACHE = ascii("\r\ncache-control: " + Freshness.NO_CACHE);
+    static final byte[] NO_STORE = ascii("\r\ncache-control: " + Freshness.NO_STORE);
     private static final byte[] CACHE_HIT = ascii("\r\n" + Freshness.CACHE_STATUS + ": " + Freshness.CACHE_HIT);
     private static final byte[] VARY_ORIGIN = ascii("\r\nvary: origin");
     private static final byte[] TTL = ascii("\r\n" + Ttls.HEADER + ": ");
@@ -84,7 +85,11 @@ final class ResponseEncoder {
         return add(ETAG, 0, ETAG.length).add(text, 0, text.length);
     }
 
-    ResponseEncoder cacheControl(CacheEntry entry) {
+    ResponseEncoder cacheControl(CacheEntry entry, boolean isStale) {
+        if (isStale) {
+            byte[] value = ascii(Freshness.ofStale(freshness.of(entry)));
+            return add(CACHE_CONTROL, 0, CACHE_CONTROL.length).add(value, 0, value.length);
+        }
         String current = freshness.directive();
         if (!current.equals(directiveText)) {
             directiveText = current;
@@ -106,8 +111,8 @@ final class ResponseEncoder {
         return this;
     }
 
-    ResponseEncoder noCache() {
-        return add(NO_CACHE, 0, NO_CACHE.length);
+    ResponseEncoder noCache(boolean isStale) {
+        return isStale ? add(NO_STORE, 0, NO_STORE.length) : add(NO_CACHE, 0, NO_CACHE.length);
     }
 
     /** Says that the value is a copy from memory. */

@@ -95,8 +95,8 @@ final class SourceApi {
             exchange.answer(404, MediaType.PROBLEM, NotFoundBody.atSource(address));
         } else if (conditions.failsIfMatch(version)) {
             exchange.refuse(412, "the server has another version of the value");
-        } else if (version != null && conditions.isKnown(version)) {
-            exchange.answer(304);
+        } else if (version != null && conditions.isKnown(version) && exchange.tryAnswerNotModified()) {
+            return;
         } else if (!DocumentApi.answersPart(exchange, (path, hasRoom) ->
                 PlainJson.part(copy, loop.mediaTypes().headerOf(copy).toString(), copy.value(), path, hasRoom))) {
             exchange.answer(200, loop.mediaTypes().headerOf(copy), Unpooled.wrappedBuffer(copy.value()));

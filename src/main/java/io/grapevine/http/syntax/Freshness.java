@@ -5,6 +5,7 @@ import io.grapevine.cache.WriteOptions;
 import io.netty.util.AsciiString;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the {@code Cache-Control} header of entries for browsers, proxies and CDNs (RFC 9111 §5.2.2).
@@ -17,6 +18,7 @@ public final class Freshness {
 
     /** For all other responses to reads: without it, caches may store a 404 too (RFC 9110 §15.1). */
     public static final String NO_CACHE = "no-cache";
+    public static final String NO_STORE = "no-store";
     /** RFC 9211. */
     public static final AsciiString CACHE_STATUS = AsciiString.cached("cache-status");
     public static final AsciiString CACHE_HIT = AsciiString.cached("grapevine; hit");
@@ -64,5 +66,15 @@ public final class Freshness {
     public String of(long ttlNanos) {
         long seconds = seconds(ttlNanos);
         return seconds == NONE ? directive() : directive() + ", max-age=" + seconds;
+    }
+
+    /**
+     * The header of a response that is marked as stale, which no cache may keep. A {@code max-age} stays where it only
+     * tells the ttl.
+     *
+     * @param fresh the header that the response would otherwise have
+     */
+    public static String ofStale(@Nullable String fresh) {
+        return fresh != null && fresh.startsWith(NO_CACHE) ? NO_STORE + fresh.substring(NO_CACHE.length()) : NO_STORE;
     }
 }
