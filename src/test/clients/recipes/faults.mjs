@@ -27,6 +27,13 @@ async function loseResponse(incoming, outgoing) {
   outgoing.socket.resetAndDestroy();
 }
 
+async function replaceResponseWith503(incoming, outgoing) {
+  await buffer(await forward(incoming));
+  outgoing.writeHead(503, { 'Content-Type': 'application/problem+json', 'Retry-After': '1' }).end('{"status":503}');
+}
+
+const passTooLate = (incoming, outgoing) =>
+  pass({ ...incoming, headers: { ...incoming.headers, 'grapevine-deadline': '1000000000' } }, outgoing);
 const hold = () => {};
 const answerStale404 = (incoming, outgoing) => outgoing.writeHead(404, { 'Grapevine-Stale': 'true' }).end();
 const passAsStale = (incoming, outgoing) => pass(incoming, outgoing, { 'Grapevine-Stale': 'true' });
@@ -58,6 +65,19 @@ let before = received.length;
 plan.push(loseResponse);
 await assert.rejects(call('POST', `/v1/counters/session/${name}?add=1&ttl=1h`, [200]), /^Error: 504 /);
 assert.equal(received.length, before + 1);
+
+// It has no Idempotency-Key, which would make some HTTP clients and proxies repeat it.
+assert.equal(received.at(-1).headers['idempotency-key'], undefined);
+
+// The 503 of a proxy leaves the outcome open, so only a repeatable write is repeated.
+plan.push(replaceResponseWith503);
+await assert.rejects(call('POST', `/v1/counters/session/${name}?add=1`, [200]), /^Error: 503 /);
+plan.push(replaceResponseWith503);
+assert.deepEqual(await admit(`${name}-mesh`, 1, '1h'), { admitted: true });
+
+// After the 503 of a node, every write is repeated.
+plan.push(passTooLate);
+assert.equal((await (await call('POST', `/v1/counters/session/${name}-late?add=1`, [200])).json()).sum, 1);
 
 // A client gets the lock whose grant was lost.
 plan.push(loseResponse);

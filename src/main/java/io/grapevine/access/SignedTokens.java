@@ -185,9 +185,10 @@ final class SignedTokens implements AutoCloseable {
         }
         String subject = String.valueOf(claims.getSubject());
         String name = NOT_PRINTABLE.matcher(subject).replaceAll("?");
+        String identity = Caller.identityOf(claims.getIssuer(), claims.getSubject());
         long untilNanos = time.nanos() + (leftMillis < KEPT_NANOS / 1_000_000 ? leftMillis * 1_000_000 : KEPT_NANOS);
-        return Caller.until(untilNanos, name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS)), rights,
-                buckets.apply(claims.getIssuer() + ' ' + subject), time, retired);
+        return Caller.until(untilNanos, name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS)), identity,
+                rights, buckets.apply(identity), time, retired);
     }
 
     @Override

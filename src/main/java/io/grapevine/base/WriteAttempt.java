@@ -10,7 +10,7 @@ public final class WriteAttempt {
 
     public static final long NO_DEADLINE = Long.MAX_VALUE;
     /** A write without a deadline and a key. */
-    public static final WriteAttempt PLAIN = new WriteAttempt(NO_DEADLINE, null);
+    public static final WriteAttempt PLAIN = new WriteAttempt(NO_DEADLINE, null, null);
 
     /** What the deadline and the key have done to an attempt. */
     public enum Verdict {
@@ -34,16 +34,34 @@ public final class WriteAttempt {
 
     private final long deadlineMillis;
     private final @Nullable IdempotencyKey key;
+    private final @Nullable String keyProblem;
     private volatile Verdict verdict = Verdict.NONE;
 
-    private WriteAttempt(long deadlineMillis, @Nullable IdempotencyKey key) {
+    private WriteAttempt(long deadlineMillis, @Nullable IdempotencyKey key, @Nullable String keyProblem) {
         this.deadlineMillis = deadlineMillis;
         this.key = key;
+        this.keyProblem = keyProblem;
     }
 
     /** @param deadlineMillis the Unix time from which the write must not begin, or {@link #NO_DEADLINE} */
     public static WriteAttempt of(long deadlineMillis, @Nullable IdempotencyKey key) {
-        return deadlineMillis == NO_DEADLINE && key == null ? PLAIN : new WriteAttempt(deadlineMillis, key);
+        return deadlineMillis == NO_DEADLINE && key == null ? PLAIN : new WriteAttempt(deadlineMillis, key, null);
+    }
+
+    /** An attempt that fails in {@link #checkKey}, and otherwise runs without a key. */
+    public static WriteAttempt ofMalformedKey(long deadlineMillis, String problem) {
+        return new WriteAttempt(deadlineMillis, null, problem);
+    }
+
+    /**
+     * To be called before the attempt goes to the leader, where a key has an effect.
+     *
+     * @throws MalformedIdempotencyKeyException if the client has sent a key that cannot be used
+     */
+    public void checkKey() {
+        if (keyProblem != null) {
+            throw new MalformedIdempotencyKeyException(keyProblem);
+        }
     }
 
     public long deadlineMillis() {
@@ -61,7 +79,9 @@ public final class WriteAttempt {
 
     /** The attempt at one write of a batch. */
     public WriteAttempt ofItem(int index) {
-        return of(deadlineMillis, key == null ? null : key.ofItem(index));
+        return this == PLAIN
+                ? PLAIN
+                : new WriteAttempt(deadlineMillis, key == null ? null : key.ofItem(index), keyProblem);
     }
 
     /** Takes what the leader has said to a request of this attempt. Requests without a verdict change nothing. */

@@ -15,6 +15,7 @@ import io.grapevine.strong.leader.AtomicServer;
 import io.grapevine.strong.leader.SharedKeys;
 import io.grapevine.strong.state.AtomicEffect.KeyRow;
 import io.grapevine.strong.state.AtomicTable;
+import io.grapevine.strong.state.IdempotencyTable;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.Voter;
@@ -141,7 +142,16 @@ public final class AtomicService {
 
     /** Whether this node knows of a write with this key. The leader may know more. */
     public boolean remembers(IdempotencyKey key) {
-        return host.call(now -> state.idempotency().get(key) != null);
+        return host.call(now -> IdempotencyTable.find(key, state.idempotency()::get) != null);
+    }
+
+    /** The size of the idempotency keys that this node remembers. */
+    public long idempotencyBytes() {
+        return host.call(now -> state.idempotency().bytes());
+    }
+
+    public long maxIdempotencyBytes() {
+        return state.idempotency().maxBytes();
     }
 
     /** Whether no lock is granted, because a new generation of the log may have lost some that are held. */

@@ -273,7 +273,8 @@ class RedisOverHttpTest {
             socket.getOutputStream().write(("POST /v1/redis HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + ADMIN + "\r\nContent-Length: " + body.length()
                     + "\r\n\r\n" + body).getBytes(StandardCharsets.US_ASCII));
             socket.shutdownOutput();
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 503").contains("there is no reply");
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8)).startsWith("HTTP/1.1 503").contains("there is no reply")
+                    .doesNotContainIgnoringCase("Grapevine-Refused");
         }
         post("", "[\"RPUSH\",\"left\",\"one\"]");
         assertThat(get("/llen/left")).isEqualTo("200 {\"result\":1}");

@@ -4,32 +4,53 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.ECDSASigner;
+import com.nimbusds.jose.jwk.Curve;
+import com.nimbusds.jose.jwk.ECKey;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeClient.Answer;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Date;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code Idempotency-Key} on three real nodes. {@code RetryScenario} has the failures of nodes. */
 @Slow
 final class IdempotencyKeyTest {
+
+    static final List<String> MALFORMED_KEYS = List.of(
+            "", "\"\"", "\"", "\"a", "a\"b", "\"a\"b", "\"a\\\"", "\"\\a\"", "é", "{\"id\":1}", "k".repeat(256));
 
     private static final String KEY = "Idempotency-Key";
     private static final String SHOP = "shop-shop-shop-shop-shop";
     private static final String MAIL = "mail-mail-mail-mail-mail";
 
     private static Cluster cluster;
+    private static ECKey signingKey;
 
     @BeforeAll
-    static void start() {
+    static void start(@TempDir Path directory) throws IOException, JOSEException {
+        signingKey = new ECKeyGenerator(Curve.P_256).generate();
+        Path keys = Files.writeString(directory.resolve("keys.json"), new JWKSet(signingKey).toString());
         cluster = Cluster.of(3, config -> {
             config.strong().putArray("keys").add("strong/");
             config.access().putArray("anonymous").add("metrics");
@@ -38,6 +59,19 @@ final class IdempotencyKeyTest {
                 tokens.addObject()
                         .put("name", secret.substring(0, 4))
                         .put("secret", secret)
+                        .putArray("may")
+                        .add("admin");
+            }
+            ArrayNode issuers = config.access().putArray("issuers");
+            for (String issuer : List.of("north", "south")) {
+                issuers.addObject()
+                        .put("issuer", issuer)
+                        .put("audience", "grapevine")
+                        .put("keys", keys.toString())
+                        .putArray("rules")
+                        .addObject()
+                        .put("claim", "role")
+                        .put("value", "service")
                         .putArray("may")
                         .add("admin");
             }
@@ -127,18 +161,59 @@ final class IdempotencyKeyTest {
     }
 
     @Test
-    void keysBelongToTheirCaller() {
-        String path = "/v1/counters/strong/callers?add=1";
+    void keysBelongToTheirCallerWhateverItsNameIs() throws JOSEException {
+        // Each round has new signed tokens, as after a refresh.
+        for (int node = 0; node < 3; node++) {
+            List<String> callers = new ArrayList<>(List.of(SHOP, MAIL, signed("south", "shop")));
+            for (String subject : List.of("shop", "张三", "李四", "x".repeat(200) + 1, "x".repeat(200) + 2)) {
+                callers.add(signed("north", subject));
+            }
+            for (int i = 0; i < callers.size(); i++) {
+                Answer sum = call(callers.get(i), node, "POST", "/v1/counters/strong/callers?add=1", "", KEY, "1");
+                Answer lock = call(callers.get(i), node, "POST", "/v1/locks/callers?ttl=1h", "", KEY, "2");
 
-        assertThat(text(call(SHOP, 0, "POST", path, "", KEY, "1"))).contains("\"sum\":1");
-        assertThat(text(call(MAIL, 0, "POST", path, "", KEY, "1"))).contains("\"sum\":2");
+                assertThat(text(sum)).contains("\"sum\":" + (i + 1));
+                assertThat(lock.statusCode()).isEqualTo(i == 0 ? 201 : 409);
+            }
+        }
+    }
+
+    @Test
+    void parametersAreNoPartOfTheKey() {
+        for (String key : List.of("abc", "\"abc\";v=1", "\"abc\";a;b=\"c;d\"")) {
+            assertThat(text(call(SHOP, 0, "POST", "/v1/counters/strong/parameters?add=1", "", KEY, key)))
+                    .contains("\"sum\":1");
+        }
+    }
+
+    @Test
+    void aMalformedKeyIsRefusedOnlyWhereItWouldHaveAnEffect() {
+        String batch = "{\"entries\":[{\"key\":\"bad\",\"value\":\"1\"},{\"key\":\"strong/bad\",\"value\":\"1\"}]}";
+        for (String key : MALFORMED_KEYS) {
+            assertThat(List.of(
+                            call(SHOP, 0, "PUT", "/v1/entries/strong/bad", "1", KEY, key),
+                            call(SHOP, 0, "PUT", "/v1/entries/strong/bad", "1", KEY, key, "If-Match", "\"1\""),
+                            call(SHOP, 0, "POST", "/v1/counters/strong/bad?add=1", "", KEY, key),
+                            call(SHOP, 0, "POST", "/v1/batch/put", batch, KEY, key),
+                            call(SHOP, 0, "PUT", "/v1/atomic/bad", "1", KEY, key),
+                            call(SHOP, 0, "POST", "/v1/locks/bad", "", KEY, key)))
+                    .allSatisfy(answer -> assertThat(text(answer))
+                            .as(key)
+                            .contains("\"status\":400", "\"parameter\":\"Idempotency-Key\""));
+        }
+        assertThat(Stream.of(
+                                call(SHOP, 0, "GET", "/v1/entries/bad", ""),
+                                call(SHOP, 0, "POST", "/v1/touch/strong/bad?ttl=1h&values=true", "", KEY, "\""),
+                                call(SHOP, 0, "PUT", "/v1/locks/bad?token=1", "", KEY, "\""))
+                        .map(Answer::statusCode))
+                .containsExactly(404, 404, 409);
     }
 
     @Test
     void aRefusalIsNotRemembered() {
         String path = "/v1/counters/strong/refused?add=-1&min=0";
         NodeClient client = new NodeClient(cluster.client(0).base(), Patience.MILLIS, SHOP);
-        assertThat(client.must("POST", path, new byte[0], KEY, "take", "Grapevine-Deadline", "1")
+        assertThat(client.must("POST", path, new byte[0], KEY, "take", "Grapevine-Deadline", "1000000000")
                         .statusCode())
                 .isEqualTo(503);
         assertThat(call(SHOP, 0, "POST", path, "", KEY, "take").statusCode()).isEqualTo(409);
@@ -215,5 +290,18 @@ final class IdempotencyKeyTest {
 
     private static String text(Answer answer) {
         return new String(answer.body(), UTF_8);
+    }
+
+    private static String signed(String issuer, String subject) throws JOSEException {
+        JWTClaimsSet claims = new JWTClaimsSet.Builder()
+                .issuer(issuer)
+                .subject(subject)
+                .audience("grapevine")
+                .claim("role", "service")
+                .expirationTime(Date.from(Instant.now().plusSeconds(3_600)))
+                .build();
+        SignedJWT token = new SignedJWT(new JWSHeader(JWSAlgorithm.ES256), claims);
+        token.sign(new ECDSASigner(signingKey));
+        return token.serialize();
     }
 }

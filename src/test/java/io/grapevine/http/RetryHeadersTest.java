@@ -54,6 +54,7 @@ final class RetryHeadersTest {
                             .as(operation.method() + " " + path)
                             .isEqualTo(503);
                     assertThat(late.header("Retry-After")).isEqualTo("1");
+                    assertThat(late.header("Grapevine-Refused")).isEqualTo("true");
                     assertThat(late.body()).contains("Grapevine-Deadline is 1000000000.500");
                 }
             }
@@ -76,13 +77,28 @@ final class RetryHeadersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1798735608,1798735608000", "1798735608.25,1798735608250", "1.0019999,1001", "0,0"})
+    @CsvSource({"1798735608,1798735608000", "1798735608.25,1798735608250", "946684800.0019999,946684800001"})
     void aDeadlineIsInSeconds(String text, long millis) {
         assertThat(RetryHeaders.parseDeadline(text)).isEqualTo(millis);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "5s", "-1", "1.", ".5", "1.2.3", "1.7987E9", "1,5", "1798735608250"})
+    @ValueSource(
+            strings = {
+                "",
+                "0",
+                "5",
+                "30000.5",
+                "946684799",
+                "5s",
+                "-1",
+                "1.",
+                ".5",
+                "1.2.3",
+                "1.7987E9",
+                "1,5",
+                "1798735608250"
+            })
     void aMalformedDeadlineIsNamed(String deadline) {
         Answer refused = node.put("/v1/entries/malformed", "v", DEADLINE, deadline);
 
@@ -93,28 +109,43 @@ final class RetryHeadersTest {
     }
 
     @Test
-    void aMalformedKeyIsNamed() {
-        for (String key :
-                List.of("", "\"\"", "\"", "\"a", "a\"b", "\"a\";b", "\"a\\\"", "\"\\a\"", "é", "k".repeat(256))) {
-            Answer refused = node.put("/v1/entries/malformed", "v", KEY, key);
+    void noKeyIsCheckedWhereItHasNoEffect() {
+        String batch = "{\"entries\":[{\"key\":\"unchecked\",\"value\":\"1\"}]}";
+        for (String key : IdempotencyKeyTest.MALFORMED_KEYS) {
+            assertThat(List.of(
+                            node.put("/v1/entries/unchecked", "1", KEY, key),
+                            node.put("/v1/entries/unchecked", "1", KEY, key, "Grapevine-Acks", "1"),
+                            node.post("/v1/counters/unchecked?add=1", "", KEY, key),
+                            node.post("/v1/touch/unchecked?ttl=1h", "", KEY, key),
+                            node.delete("/v1/entries/unchecked", KEY, key),
+                            node.post("/v1/batch/put", batch, KEY, key),
+                            node.delete("/v1/entries?prefix=unchecked", KEY, key)))
+                    .allSatisfy(answer -> assertThat(answer.status()).as(key).isBetween(200, 204));
+        }
+    }
 
-            assertThat(refused.status()).as(key).isEqualTo(400);
-            assertThat(refused.body()).contains("\"parameter\":\"Idempotency-Key\"");
+    @Test
+    void aMergedKeyAcceptsTwoKeys() throws IOException {
+        try (RawClient raw = node.raw()) {
+            raw.request("PUT", "/v1/entries/two", KEY + ": a", KEY + ": b", "Content-Length: 0");
+
+            assertThat(raw.status()).isEqualTo(201);
         }
     }
 
     @Test
     void aMergedKeyAcceptsAnIdempotencyKeyAndCountsItAsIgnored() {
-        long before = node.endpoint.ignoredParameters().sum();
-        List<String> keys = List.of("a", "\"a\"", "\"a \\\"b\\\\\"", "k".repeat(255));
+        List<String> keys = List.of("a", "\"a\"", "\"a \\\"b\\\\\"", "k".repeat(255), "\"abc\";v=1", "");
+        try (ServedNode own = ServedNode.start()) {
+            keys.forEach(key -> assertThat(
+                            own.put("/v1/entries/accepted", "v", KEY, key).status())
+                    .isBetween(201, 204));
+            own.post("/v1/counters/twice?add=1", "", KEY, "a");
 
-        keys.forEach(key -> assertThat(
-                        node.put("/v1/entries/accepted", "v", KEY, key).status())
-                .isBetween(201, 204));
-        node.post("/v1/counters/twice?add=1", "", KEY, "a");
-
-        assertThat(node.post("/v1/counters/twice?add=1", "", KEY, "a").body()).contains("\"sum\":2");
-        Patience.soon().until(() -> node.endpoint.ignoredParameters().sum() == before + keys.size() + 2);
+            assertThat(own.post("/v1/counters/twice?add=1", "", KEY, "a").body())
+                    .contains("\"sum\":2");
+            Patience.soon().until(() -> own.endpoint.ignoredParameters().sum() == keys.size() + 2);
+        }
     }
 
     @ParameterizedTest
@@ -168,7 +199,7 @@ final class RetryHeadersTest {
     /** The later requests repeat the head of the first, so they are not decoded. */
     @Test
     void eachOfSeveralPipelinedPutsHasItsOwnHeaders() throws IOException {
-        List<String> deadlines = List.of(FUTURE, FUTURE + ".25", PAST, FUTURE, "soon", FUTURE, FUTURE, "1");
+        List<String> deadlines = List.of(FUTURE, FUTURE + ".25", PAST, FUTURE, "soon", FUTURE, FUTURE, "5", PAST);
         for (boolean isPipelined : List.of(false, true)) {
             List<Integer> statuses = new ArrayList<>();
             try (RawClient raw = node.raw()) {
@@ -185,7 +216,7 @@ final class RetryHeadersTest {
                     statuses.add(raw.status());
                 }
             }
-            assertThat(statuses).containsExactly(201, 201, 503, 201, 400, 201, 400, 503);
+            assertThat(statuses).containsExactly(201, 201, 503, 201, 400, 201, 201, 400, 503);
             for (int i = 0; i < deadlines.size(); i++) {
                 assertThat(node.get("/v1/entries/own-" + isPipelined + i).status())
                         .isEqualTo(statuses.get(i) == 201 ? 200 : 404);

@@ -392,4 +392,16 @@ final class RedisAccessTest {
             assertThat(other.run("SCRIPT FLUSH")).isEqualTo("+OK");
         }
     }
+
+    @Test
+    void aCallerCannotRedirectToAnotherOneWithTheSameName() throws Exception {
+        AccessControl access = access(LimitSettings.NONE, rights("read"), token("default", "write"));
+        try (ServedRedis node = ServedRedis.start(access);
+                RespClient app = node.client();
+                RespClient anonymous = node.client()) {
+            app.run("AUTH secret-of-default");
+            assertThat(anonymous.run("CLIENT TRACKING ON REDIRECT " + app.run("CLIENT ID").replace(":", "")))
+                    .startsWith("-NOPERM");
+        }
+    }
 }

@@ -138,9 +138,12 @@ final class MessageSamples {
         Bytes key = Bytes.wrap(new byte[] {'k'});
         Bytes text = Bytes.wrap(new byte[] {'t'});
         add(MessageKind.REQUEST, "", request(PAYLOAD)::write);
-        IdempotencyKey retried = new IdempotencyKey(9, 10, 11);
+        IdempotencyKey retried = new IdempotencyKey(9, 10, 11, IdempotencyKey.UNKNOWN_IDENTITY, false);
         add(MessageKind.REQUEST, "retried",
                 new Request(new Slot(1, 2), 3, 4, 5, true, 6, 7, PAYLOAD, false, 8, retried)::write);
+        IdempotencyKey identified = new IdempotencyKey(9, 10, 11, 12, true);
+        add(MessageKind.REQUEST, "identified",
+                new Request(new Slot(1, 2), 3, 4, 5, true, 6, 7, PAYLOAD, false, 8, identified)::write);
         for (WriteAttempt.Verdict verdict : EnumSet.complementOf(EnumSet.of(WriteAttempt.Verdict.NONE))) {
             Outcome outcome = verdict.isRefusal() ? Outcome.NOT_RUN : Outcome.DONE;
             add(MessageKind.ANSWER, verdict.name(), Answer.to(request(PAYLOAD), outcome, 8, PAYLOAD).with(verdict)::write);

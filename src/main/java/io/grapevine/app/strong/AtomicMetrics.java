@@ -30,6 +30,14 @@ final class AtomicMetrics {
                 "Operations on atomic keys and locks that are running or queued. If this grows, many clients"
                         + " change one key, or the voters answer slowly.",
                 atomic::runningCount);
+        meters.gauge(
+                "grapevine.idempotency.bytes",
+                "Size of the idempotency keys of the last minute, with their replies.",
+                atomic::idempotencyBytes);
+        meters.gauge(
+                "grapevine.idempotency.limit.bytes",
+                "The size at which writes with a new Idempotency-Key get 503. Batches get it at 80 % of that.",
+                atomic::maxIdempotencyBytes);
         SampledMeters.Family operations = meters.counters(
                 "grapevine.atomic.operations",
                 "Client operations on atomic keys and locks, by outcome. unavailable: no quorum, so nothing"

@@ -101,7 +101,7 @@ final class StrongWrite {
             throw new UnavailableException(name() + " was not written, because other clients changed it before each of " + MAX_ATTEMPTS + " attempts");
         }
         WriteAttempt attempt = task.attempt();
-        // The leader checks it too, unless it is of the previous release.
+        attempt.checkKey();
         cache.checkDeadline(attempt.deadlineMillis());
         service.submit(WriteMessages.encode(new Forwarded(write, revision, caller)), attempt, (outcome, bytes) -> later(() -> {
             if (outcome != Outcome.DONE) {

@@ -54,6 +54,9 @@ final class BatchWrite {
         List<BatchItem> accepted = BatchApi.permitted(exchange, items, Permission.WRITE, results).stream()
                 .filter(this::accepts)
                 .toList();
+        if (accepted.stream().anyMatch(item -> cache.owners().of(item.key) == KeyOwner.STRONG)) {
+            exchange.attempt().checkKey();
+        }
         if (exchange.isLoading()
                 && accepted.stream().anyMatch(item -> NativeApi.needsMissingEntry(cache, writeOf(item)))
                 && exchange.refuseIfLoading()) {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 public final class ConnectionCount {
 
     private static final AttributeKey<ConnectionCount> KEY = AttributeKey.valueOf(ConnectionCount.class, "count");
-    private static final String ANONYMOUS = "anonymous";
 
     private final ClientCounts all;
     private final String address;
@@ -36,7 +35,7 @@ public final class ConnectionCount {
     public ClientCount of(@Nullable Caller by) {
         ClientCount known = count;
         if (known == null || by != caller || known.needsRenewal()) {
-            known = all.of(by == null || by.name().equals(ANONYMOUS) ? "" : by.name(), address);
+            known = all.of(by == null || by.isAnonymous() ? "" : by.name(), address);
             count = known;
             caller = by;
         }

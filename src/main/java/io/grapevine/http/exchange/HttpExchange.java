@@ -5,6 +5,7 @@ import io.grapevine.access.ClientCount;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.LogUnavailableException;
+import io.grapevine.base.MalformedIdempotencyKeyException;
 import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.base.UnreadableValueException;
 import io.grapevine.base.WriteAttempt;
@@ -79,6 +80,7 @@ public final class HttpExchange {
     private long bodyHash = RequestFingerprint.NO_BODY;
     /** Null until a handler asks for it. */
     private @Nullable WriteAttempt attempt;
+    private boolean isOutcomeUnknown;
     private boolean continued;
     /** Whether the request has written, so that its response has to pass the {@link ReplyGate}. */
     private boolean hasWritten;
@@ -366,11 +368,24 @@ public final class HttpExchange {
     public WriteAttempt attempt() {
         if (attempt == null) {
             String key = retryHeaders.idempotencyKey();
-            String owner = caller == null || caller.isAnonymous() ? "" : caller.name();
-            attempt = WriteAttempt.of(deadlineMillis(),
-                    key == null ? null : IdempotencyKey.of(owner, key, RequestFingerprint.of(request, bodyHash)));
+            String problem = retryHeaders.keyProblem();
+            attempt = problem != null
+                    ? WriteAttempt.ofMalformedKey(deadlineMillis(), problem)
+                    : WriteAttempt.of(deadlineMillis(), key == null ? null : scopedKey(key));
         }
         return attempt;
+    }
+
+    private IdempotencyKey scopedKey(String key) {
+        long fingerprint = RequestFingerprint.of(request, bodyHash);
+        return caller == null || caller.isAnonymous()
+                ? IdempotencyKey.of("", Caller.ANONYMOUS_IDENTITY, key, fingerprint)
+                : IdempotencyKey.of(caller.name(), caller.identity(), key, fingerprint);
+    }
+
+    /** The request may have run even if its status is 503, so the response lacks {@link RetryHeaders#REFUSED}. */
+    public void onOutcomeUnknown() {
+        isOutcomeUnknown = true;
     }
 
     /** Reports a write that a service has made for this request outside of its {@linkplain #runGuarded steps}. */
@@ -602,6 +617,8 @@ public final class HttpExchange {
         String detail = status == 500 ? FAILED : String.valueOf(failure.getMessage());
         if (failure instanceof UnavailableException || failure instanceof RefusedAttemptException && status == 503) {
             header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(status, detail);
+        } else if (failure instanceof MalformedIdempotencyKeyException) {
+            Problem.answer(this, new BadRequestException(RetryHeaders.IDEMPOTENCY_KEY.toString(), detail));
         } else if (status == 422 || status == 501 || status == 504) {
             refuseWithReason(status, detail);
         } else {
@@ -617,6 +634,7 @@ public final class HttpExchange {
                 : failure instanceof UnreadableValueException ? 501
                 : failure instanceof UnavailableException || failure instanceof LogUnavailableException ? 503
                 : failure instanceof RefusedAttemptException attempt ? (attempt.isRetryable() ? 503 : 422)
+                : failure instanceof MalformedIdempotencyKeyException ? 400
                 : failure instanceof OutcomeUnknownException ? 504
                 : failure instanceof CacheFullException ? 507
                 : 500;
@@ -661,6 +679,9 @@ public final class HttpExchange {
         // A client that expects 100 Continue and gets an error may or may not send its body, so the start of its next request is unknown.
         closing |= status >= 400 && !continued && request.headers().contains(HttpHeaders.EXPECT);
         response.setStatusCode(status).putHeader(HttpHeaders.DATE, loop.date());
+        if (status == 503 && !isOutcomeUnknown) {
+            response.putHeader(RetryHeaders.REFUSED, "true");
+        }
         // For a 304, tryAnswerNotModified has just found the node fresh.
         if (status != 304 && isStale()) {
             String cacheControl = Freshness.ofStale(response.headers().get(HttpHeaders.CACHE_CONTROL));
@@ -685,7 +706,7 @@ public final class HttpExchange {
         long nanos = loop.cache().nanos() - begunNanos;
         loop.meters().onAnswered(route, request.method(), status, nanos, 1);
         loop.watch().onAnswered(this, nanos);
-        if (status < 400 && retryHeaders.idempotencyKey() != null && (attempt == null || !attempt.isRemembered())) {
+        if (status < 400 && retryHeaders.hasKeyHeader() && (attempt == null || !attempt.isRemembered())) {
             loop.onIdempotencyKeyIgnored();
         }
         if (status < 400 && route.isForData()) {

@@ -34,6 +34,7 @@ final class RedisAnswer {
     private final boolean isBase64;
     private final boolean isLong;
     private int status = 200;
+    private boolean lacksReply;
     private final ResponseBody json;
 
     private RedisAnswer(RedisRequest request, ByteBuf replies, boolean isBase64) {
@@ -56,6 +57,11 @@ final class RedisAnswer {
         return status;
     }
 
+    /** Whether the status stands for a missing reply, whose command may have run. */
+    boolean lacksReply() {
+        return lacksReply;
+    }
+
     ResponseBody json() {
         return json;
     }
@@ -65,6 +71,7 @@ final class RedisAnswer {
             case SINGLE -> {
                 String error = writeResult(out, request.refusal(0));
                 status = error == null ? 200 : statusOf(error);
+                lacksReply = MISSING.equals(error);
             }
             case PIPELINE -> {
                 out.writeStartArray();
@@ -111,9 +118,10 @@ final class RedisAnswer {
         }
         // EXEC itself can be refused, if the client sends too many commands.
         String reason = Objects.requireNonNullElse(error == null ? nextError() : error, MISSING);
+        lacksReply = reason.equals(MISSING);
         status = statusOf(reason);
         out.writeStartObject();
-        out.writeStringField("error", reason.equals(MISSING) ? MISSING : "EXECABORT nothing was run, because of an error: " + reason);
+        out.writeStringField("error", lacksReply ? MISSING : "EXECABORT nothing was run, because of an error: " + reason);
         out.writeEndObject();
     }
 

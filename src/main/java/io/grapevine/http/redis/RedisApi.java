@@ -145,6 +145,8 @@ final class RedisApi {
     private static void answer(HttpExchange exchange, RedisAnswer answer) {
         if (answer.status() == 401) {
             exchange.header(HttpHeaderNames.WWW_AUTHENTICATE, AccessGuard.CHALLENGE);
+        } else if (answer.lacksReply()) {
+            exchange.onOutcomeUnknown();
         }
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(answer.status(), MediaType.JSON, answer.json());
     }

@@ -43,11 +43,13 @@ final class AtomicRequests {
     /** The atomic keys, whose results arrive on this event loop. To be called after the body was read. */
     AtomicMap keys(HttpExchange exchange) throws BadRequestException {
         long waitNanos = ConsistencyHeaders.waitNanos(exchange);
+        exchange.attempt().checkKey();
         return AtomicKeys.of(cache).map(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), exchange.attempt(), executor());
     }
 
     Locks locks(HttpExchange exchange, WriteAttempt attempt) throws BadRequestException {
         long waitNanos = ConsistencyHeaders.waitNanos(exchange);
+        attempt.checkKey();
         return AtomicKeys.of(cache).locks(waitNanos == 0 ? null : Duration.ofNanos(waitNanos), attempt, executor());
     }
 

@@ -93,6 +93,12 @@ public final class ClientAccess {
         return by == null || access == null || by.isAnonymous() ? "default" : by.name();
     }
 
+    /** As {@link Caller#identity}. */
+    public String identity() {
+        Caller by = caller;
+        return by == null || access == null ? Caller.ANONYMOUS_IDENTITY : by.identity();
+    }
+
     /** The name of the token; empty if there is none. */
     String tokenName() {
         Caller by = caller;

@@ -92,7 +92,7 @@ public final class TrackingCommands {
         if (target == null) {
             throw new CommandException("ERR The client ID you want redirect to does not exist");
         }
-        if (!client.access().isAdmin() && !target.access().name().equals(client.access().name())) {
+        if (!client.access().isAdmin() && !target.access().identity().equals(client.access().identity())) {
             throw new CommandException("NOPERM REDIRECT to the connection of another token needs the right 'admin'");
         }
     }

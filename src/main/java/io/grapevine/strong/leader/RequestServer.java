@@ -1,6 +1,5 @@
 package io.grapevine.strong.leader;
 
-import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
@@ -235,10 +234,7 @@ final class RequestServer {
             } else if (hasWritten || !wasBlocked && journal.changeCount() != changesBefore) {
                 journal.remember(request.slot(), request.number(), replies);
             }
-            IdempotencyKey key = hasWritten ? request.idempotencyKey() : null;
-            if (key != null) {
-                retries.remember(key, replies);
-            }
+            boolean isRemembered = hasWritten && retries.remember(request, replies);
             long longBytes = replies.size() > LONG_REPLY_BYTES ? replies.size() : 0;
             countUncommitted(longBytes);
             Runnable answer = () -> {
@@ -248,7 +244,7 @@ final class RequestServer {
                 if (hasSideEffects && longBytes == 0) {
                     released.put(request.slot(), done);
                 }
-                answers.accept(sender, key == null ? done : done.with(Verdict.REMEMBERED));
+                answers.accept(sender, isRemembered ? done.with(Verdict.REMEMBERED) : done);
             };
             journal.whenCommitted(time.get(), hasSideEffects ? () -> sideEffects.whenReplicated(answer) : answer);
         }

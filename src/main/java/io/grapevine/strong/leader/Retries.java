@@ -3,6 +3,7 @@ package io.grapevine.strong.leader;
 import io.grapevine.base.IdempotencyKey;
 import io.grapevine.base.WriteAttempt;
 import io.grapevine.base.WriteAttempt.Verdict;
+import io.grapevine.strong.state.AtomicCodec;
 import io.grapevine.strong.state.IdempotencyTable;
 import io.grapevine.strong.state.IdempotencyTable.Row;
 import io.grapevine.strong.wire.EngineHost;
@@ -48,25 +49,42 @@ final class Retries {
                 && host.unixMillis() >= request.deadlineMillis()) {
             return Verdict.LATE;
         }
-        return key == null || table.hasRoom(uncommittedBytes) ? Verdict.NONE : Verdict.TOO_MANY_KEYS;
+        return key == null || table.hasRoom(key, uncommittedBytes) || isRelease(request)
+                ? Verdict.NONE
+                : Verdict.TOO_MANY_KEYS;
     }
 
     /** What is remembered under the key of a request; null if there is nothing, or it has no key. */
     @Nullable
     Row rowOf(Request request) {
         IdempotencyKey key = request.idempotencyKey();
-        if (key == null) {
-            return null;
-        }
+        return key == null ? null : IdempotencyTable.find(key, this::get);
+    }
+
+    private @Nullable Row get(IdempotencyKey key) {
         Row row = uncommitted.get(Id.of(key));
         return row != null ? row : table.get(key);
     }
 
-    /** Adds the replies of a write to the record that has its effects. */
-    void remember(IdempotencyKey key, Payload replies) {
+    /** Adds the replies of a write to the record that has its effects. Returns false if a retry will run again. */
+    boolean remember(Request request, Payload replies) {
+        IdempotencyKey key = request.idempotencyKey();
+        if (key == null || isRelease(request) && !table.hasRoom(key, uncommittedBytes)) {
+            return false;
+        }
+        add(get(key) == null ? key : key.alternate(), replies);
+        return true;
+    }
+
+    /** A release needs no room: others wait for the lock, and its fencing token makes a repetition harmless. */
+    private static boolean isRelease(Request request) {
+        return AtomicCodec.isRelease(request.commands().bytes());
+    }
+
+    private void add(IdempotencyKey key, Payload replies) {
         Payload row = IdempotencyTable.encode(key, replies);
-        journal.remember(IdempotencyTable.CARRIER, 0, row);
-        uncommitted.put(Id.of(key), new Row(key.fingerprint(), replies));
+        journal.remember(IdempotencyTable.CARRIER, key.identity(), row);
+        uncommitted.put(Id.of(key), new Row(key.fingerprint(), key.identity(), replies));
         uncommittedBytes += row.size();
         journal.whenCommitted(host.now(), () -> {
             uncommitted.remove(Id.of(key));

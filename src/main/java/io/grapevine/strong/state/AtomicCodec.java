@@ -59,6 +59,10 @@ public final class AtomicCodec {
         return Byte.toUnsignedInt(commands[0]) >= GET && !Request.isEntryWrite(commands);
     }
 
+    public static boolean isRelease(byte[] commands) {
+        return Byte.toUnsignedInt(commands[0]) == RELEASE;
+    }
+
     public static byte[] encode(AtomicRequest request) {
         Output out = new Output(128);
         Operation operation = request.operation;

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Rows are packed into segments, which expire as a whole. A row takes some 60 bytes, and is no object.
  *
- * <p>The previous release stops at an effect that it does not know. So a row travels in the log as the payload of a
- * {@link ReplyTable.Row} for the slot {@link #CARRIER}. Such a node keeps only the latest of them, and never reads it.
+ * <p>A row travels in the log as the payload of a {@link ReplyTable.Row} for the slot {@link #CARRIER}, whose number is
+ * the caller's identity. In a saved state, the identities follow all rows. Release 36400ec5 ignores them in both places.
  */
 public final class IdempotencyTable {
 
@@ -42,18 +43,20 @@ public final class IdempotencyTable {
     private static final int HEAD_BYTES = LENGTH_AT + Integer.BYTES;
 
     /** What is remembered of a write. */
-    public record Row(long fingerprint, Payload replies) {}
+    public record Row(long fingerprint, long identity, Payload replies) {}
 
     /** The oldest first. */
     private final Deque<Segment> segments = new ArrayDeque<>();
 
-    private final long maxBytes;
+    /** The items of batches may fill the table up to this size. */
+    private final long maxBatchBytes;
+
     private long bytes;
     /** The latest time that the table was told. It is never ahead of the clock, so ages are never too high. */
     private long latestNanos;
 
-    IdempotencyTable(long maxBytes) {
-        this.maxBytes = maxBytes;
+    IdempotencyTable(long maxBatchBytes) {
+        this.maxBatchBytes = maxBatchBytes;
     }
 
     /** The bytes of a row, as {@link #add} takes them. */
@@ -64,7 +67,7 @@ public final class IdempotencyTable {
     }
 
     /** @param nanos when the leader made the record of the row, or later */
-    void add(Payload row, long nanos) {
+    void add(Payload row, long identity, long nanos) {
         expire(nanos);
         Segment last = segments.peekLast();
         if (last == null || !last.takes(row.size(), nanos)) {
@@ -74,7 +77,7 @@ public final class IdempotencyTable {
             last = new Segment(nanos);
             segments.add(last);
         }
-        last.add(ByteBuffer.wrap(row.bytes()), nanos);
+        last.add(ByteBuffer.wrap(row.bytes()), identity, nanos);
         bytes += row.size();
     }
 
@@ -86,7 +89,19 @@ public final class IdempotencyTable {
         }
     }
 
-    /** The latest row of a key, whatever its fingerprint is; null if there is none. */
+    /**
+     * The row that the caller of a key has written; null if there is none.
+     *
+     * @param rows looks up a hash, as {@link #get} does
+     */
+    public static @Nullable Row find(IdempotencyKey key, Function<IdempotencyKey, @Nullable Row> rows) {
+        // The alternate row is first, because it outlives the row that has displaced it.
+        Row alternate = rows.apply(key.alternate());
+        Row row = alternate != null ? alternate : rows.apply(key);
+        return row != null && key.matchesIdentity(row.identity()) ? row : null;
+    }
+
+    /** The latest row with the hash of a key, whatever its fingerprint and identity are; null if there is none. */
     public @Nullable Row get(IdempotencyKey key) {
         Row row = null;
         for (Iterator<Segment> all = segments.descendingIterator(); row == null && all.hasNext(); ) {
@@ -96,11 +111,17 @@ public final class IdempotencyTable {
     }
 
     /** Whether the leader may admit another key, beside rows of so many bytes that are not committed yet. */
-    public boolean hasRoom(long uncommittedBytes) {
-        return bytes + uncommittedBytes < maxBytes;
+    public boolean hasRoom(IdempotencyKey key, long uncommittedBytes) {
+        return bytes + uncommittedBytes < (key.isOfBatch() ? maxBatchBytes : maxBytes());
     }
 
-    long bytes() {
+    /** The last fifth is reserved for single writes, because a few batches can fill the rest within seconds. */
+    public long maxBytes() {
+        return maxBatchBytes + maxBatchBytes / 4;
+    }
+
+    /** The size of the rows, without their index and identities. */
+    public long bytes() {
         return bytes;
     }
 
@@ -115,20 +136,26 @@ public final class IdempotencyTable {
             int length = segment.rows.position();
             out.i64(latestNanos - segment.lastNanos).i32(length).raw(segment.array, 0, length);
         }
+        for (Segment segment : segments) {
+            Arrays.stream(segment.identities, 0, segment.count).forEach(out::i64);
+        }
     }
 
-    /** Adds the rows of a table that was {@linkplain #write written}. The time since then does not count. */
+    /** Fills an empty table from one that was {@linkplain #write written}. The time since then does not count. */
     void read(Input in, long nowNanos) {
         for (int left = in.count(); left > 0; left--) {
             long nanos = nowNanos - in.i64();
             ByteBuffer rows = ByteBuffer.wrap(in.bytes());
             Segment segment = new Segment(nanos);
             while (rows.hasRemaining()) {
-                segment.add(rows, nanos);
+                segment.add(rows, IdempotencyKey.UNKNOWN_IDENTITY, nanos);
             }
             segment.trim();
             segments.add(segment);
             bytes += rows.limit();
+        }
+        if (in.hasMore()) {
+            segments.forEach(segment -> Arrays.setAll(segment.identities, row -> in.i64()));
         }
         latestNanos = nowNanos;
     }
@@ -143,6 +170,10 @@ public final class IdempotencyTable {
         ByteBuffer rows = ByteBuffer.wrap(array);
         /** The offset of a row plus one, or 0 for a free slot. At most three quarters are used. */
         int[] index = new int[16];
+        /** The offset and the identity of each row, in the order of the rows. */
+        int[] offsets = {};
+
+        long[] identities = {};
 
         int count;
 
@@ -156,7 +187,7 @@ public final class IdempotencyTable {
         }
 
         /** Copies the next row of a buffer. */
-        void add(ByteBuffer source, long nanos) {
+        void add(ByteBuffer source, long identity, long nanos) {
             int length = HEAD_BYTES + source.getInt(source.position() + LENGTH_AT);
             if (length < HEAD_BYTES || length > source.remaining()) {
                 throw new IllegalArgumentException("a row of idempotency keys has " + length + " bytes; allowed: "
@@ -168,6 +199,11 @@ public final class IdempotencyTable {
             }
             source.get(array, offset, length);
             rows.position(offset + length);
+            if (count == offsets.length) {
+                resizeColumns(2 * count + 1);
+            }
+            offsets[count] = offset;
+            identities[count] = identity;
             if (4 * ++count > 3 * index.length) {
                 int[] before = index;
                 index = new int[2 * before.length];
@@ -179,6 +215,12 @@ public final class IdempotencyTable {
 
         void trim() {
             resize(rows.position());
+            resizeColumns(count);
+        }
+
+        private void resizeColumns(int capacity) {
+            offsets = Arrays.copyOf(offsets, capacity);
+            identities = Arrays.copyOf(identities, capacity);
         }
 
         private void resize(int capacity) {
@@ -209,7 +251,8 @@ public final class IdempotencyTable {
             }
             int from = offset + HEAD_BYTES;
             byte[] replies = Arrays.copyOfRange(array, from, from + rows.getInt(offset + LENGTH_AT));
-            return new Row(rows.getLong(offset + FINGERPRINT_AT), new Payload(replies));
+            long identity = identities[Arrays.binarySearch(offsets, 0, count, offset)];
+            return new Row(rows.getLong(offset + FINGERPRINT_AT), identity, new Payload(replies));
         }
     }
 }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StrongState {
 
-    /** How much the recent records may take, the remembered replies, and the idempotency keys, each. */
+    /** How much the recent records may take, the remembered replies, and the idempotency keys of batches, each. */
     private static final long MAX_BUFFER_BYTES = 16 << 20;
     private static final long MIN_BUFFER_BYTES = 256 << 10;
     private static final int SWEPT_PER_SLICE = 4_096;
@@ -286,7 +286,7 @@ public final class StrongState {
 
     private void remember(ReplyTable.Row row, LogRecord record) {
         if (row.slot().equals(IdempotencyTable.CARRIER)) {
-            idempotency.add(Objects.requireNonNull(row.replies()), record.bornNanos());
+            idempotency.add(Objects.requireNonNull(row.replies()), row.number(), record.bornNanos());
         } else {
             replies.put(row);
         }

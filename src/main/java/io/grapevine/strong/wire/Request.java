@@ -39,7 +39,12 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
     public static Request read(Input in) {
         return new Request(new Slot(in.i64(), in.i32()), in.i64(), in.i32(), in.i32(), in.flag(), in.i64(), in.i64(),
                 Payload.read(in), in.optional(Input::flag, false), in.optional(Input::i64, WriteAttempt.NO_DEADLINE),
-                in.optional(Input::flag, false) ? new IdempotencyKey(in.i64(), in.i64(), in.i64()) : null);
+                in.optional(Input::flag, false) ? readKey(in) : null);
+    }
+
+    private static IdempotencyKey readKey(Input in) {
+        return new IdempotencyKey(in.i64(), in.i64(), in.i64(),
+                in.optional(Input::i64, IdempotencyKey.UNKNOWN_IDENTITY), in.optional(Input::flag, false));
     }
 
     /** Whether it asks only for the commit index. */
@@ -58,6 +63,9 @@ public record Request(Slot slot, long number, int attempt, int term, boolean may
         if (idempotencyKey != null) {
             out.optional((Output to, IdempotencyKey key) ->
                     to.flag(true).i64(key.high()).i64(key.low()).i64(key.fingerprint()), idempotencyKey);
+            if (idempotencyKey.identity() != IdempotencyKey.UNKNOWN_IDENTITY) {
+                out.optional(Output::i64, idempotencyKey.identity()).optional(Output::flag, idempotencyKey.isOfBatch());
+            }
         }
     }
 }

@@ -97,9 +97,9 @@ final class Retries implements Chore {
     /** Waits for nodes that are away, so that a round can span a failover. */
     private void checkSupport() throws IOException, InterruptedException {
         for (TestedNode node : nodes) {
-            List<String> malformed = request("DELETE", entry(keys.plain() + "retry/none"), "idempotency-key: \"");
+            List<String> malformed = request("DELETE", entry(keys.plain() + "retry/none"), "grapevine-deadline: x");
             if (status(untilAnswered(List.of(node), malformed).reply) != 400) {
-                throw new IOException(node + " does not know Idempotency-Key");
+                throw new IOException(node + " does not know Grapevine-Deadline and Idempotency-Key");
             }
         }
     }

@@ -12,12 +12,19 @@ import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.node.atomic.Condition;
+import io.grapevine.node.atomic.Operation;
+import io.grapevine.node.atomic.Operation.Acquire;
 import io.grapevine.node.atomic.Operation.Add;
+import io.grapevine.node.atomic.Operation.Release;
+import io.grapevine.node.atomic.Outcome;
+import io.grapevine.strong.AtomicService;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +68,7 @@ final class RetryScenario {
             }
 
             assertThat(call(run, keyed("a"))).isEqualTo("1");
+            assertThat(call(run, keyed("namesake", "a"))).isEqualTo("2");
         });
     }
 
@@ -97,16 +105,9 @@ final class RetryScenario {
     void aFullTableRefusesNewKeysAndForgetsNoneWithinAMinute() {
         simulate(false, run -> {
             long beganNanos = run.simulator.nanos();
-            List<String> replies = new ArrayList<>();
-            while (replies.isEmpty() || !replies.get(replies.size() - 1).contains("no room")) {
-                assertThat(replies).hasSizeLessThan(20_000);
-                IntStream.range(replies.size(), replies.size() + 1_000)
-                        .mapToObj(number -> add(run, run.leader(), keyed("key-" + number)))
-                        .toList()
-                        .forEach(sum -> replies.add(await(run, sum)));
-            }
+            List<String> replies = fill(run, number -> keyed("key-" + number));
             long count = replies.stream().filter(reply -> reply.matches("\\d+")).count();
-            assertThat(run.cluster.cacheBytes / 8 / count)
+            assertThat(run.leader().strong().atomic().maxIdempotencyBytes() / count)
                     .as("bytes for each key")
                     .isLessThan(70);
             assertThat(call(run, WriteAttempt.PLAIN)).isEqualTo(Long.toString(count + 1));
@@ -118,6 +119,56 @@ final class RetryScenario {
 
             run.simulator.run(12 * SECOND);
             assertThat(call(run, keyed("new"))).isEqualTo(Long.toString(count + 2));
+        });
+    }
+
+    @Test
+    void batchesLeaveRoomForSingleWritesAndAReleaseNeedsNone() {
+        simulate(false, run -> {
+            AtomicService atomic = run.leader().strong().atomic();
+            Bytes lock = Bytes.of("job");
+            fill(run, keyed("batch")::ofItem);
+            assertThat(atomic.idempotencyBytes()).isGreaterThanOrEqualTo(run.cluster.cacheBytes / 8);
+            Outcome grant = submit(run, new Acquire(lock, 60_000, Bytes.EMPTY), keyed("acquire"));
+            assertThat(grant.status()).isEqualTo(Outcome.Status.DONE);
+            assertThat(fill(run, number -> keyed("key-" + number)).subList(0, 1_000))
+                    .allMatch(sum -> sum.matches("\\d+"));
+            long fullBytes = atomic.idempotencyBytes();
+
+            Outcome release = submit(
+                    run, new Release(lock, Objects.requireNonNull(grant.lock()).token()), keyed("release"));
+
+            assertThat(release.status()).isEqualTo(Outcome.Status.DONE);
+            assertThat(atomic.idempotencyBytes())
+                    .isEqualTo(fullBytes)
+                    .isGreaterThanOrEqualTo(atomic.maxIdempotencyBytes());
+        });
+    }
+
+    @Test
+    void aKeyOutlivesThatOfAnotherCallerWithTheSameName() {
+        simulate(false, run -> {
+            assertThat(call(run, keyed("first", "a"))).isEqualTo("1");
+            run.simulator.run(30 * SECOND);
+            assertThat(call(run, keyed("second", "a"))).isEqualTo("2");
+            assertThat(call(run, keyed("first", "a"))).isEqualTo("1");
+            run.simulator.run(40 * SECOND);
+
+            assertThat(call(run, keyed("second", "a"))).isEqualTo("2");
+            assertThat(call(run, keyed("first", "a"))).isEqualTo("3");
+        });
+    }
+
+    /** The hashes are those that release 36400ec5 sends for the keys "a" and "b" of the caller "shop". */
+    @Test
+    void aRetryRunsOnceIfOnlyOneAttemptHasAnIdentity() {
+        simulate(false, run -> {
+            assertThat(call(run, keyed("a"))).isEqualTo("1");
+            assertThat(call(run, withoutIdentity(0xc9233924b4c03ea4L, 0xaab31bff14d54e40L)))
+                    .isEqualTo("1");
+            assertThat(call(run, withoutIdentity(0x46d083adf6ec9d15L, 0x79134bef60848b25L)))
+                    .isEqualTo("2");
+            assertThat(call(run, keyed("b"))).isEqualTo("2");
         });
     }
 
@@ -179,7 +230,38 @@ final class RetryScenario {
     }
 
     private static WriteAttempt keyed(String key) {
-        return WriteAttempt.of(WriteAttempt.NO_DEADLINE, IdempotencyKey.of("", key, 0));
+        return keyed("token shop", key);
+    }
+
+    private static WriteAttempt keyed(String identity, String key) {
+        return WriteAttempt.of(WriteAttempt.NO_DEADLINE, IdempotencyKey.of("shop", identity, key, 0));
+    }
+
+    private static WriteAttempt withoutIdentity(long high, long low) {
+        return WriteAttempt.of(
+                WriteAttempt.NO_DEADLINE, new IdempotencyKey(high, low, 0, IdempotencyKey.UNKNOWN_IDENTITY, false));
+    }
+
+    /** Makes additions until the table has no room, and returns all replies. */
+    private static List<String> fill(Run run, IntFunction<WriteAttempt> attempts) {
+        List<String> replies = new ArrayList<>();
+        while (replies.isEmpty() || !replies.get(replies.size() - 1).contains("no room")) {
+            assertThat(replies).hasSizeLessThan(25_000);
+            IntStream.range(replies.size(), replies.size() + 1_000)
+                    .mapToObj(number -> add(run, run.leader(), attempts.apply(number)))
+                    .toList()
+                    .forEach(sum -> replies.add(await(run, sum)));
+        }
+        return replies;
+    }
+
+    private static Outcome submit(Run run, Operation operation, WriteAttempt attempt) {
+        CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+        NodeProcess node = run.leader();
+        new SimulatedThread(run.simulator, node)
+                .execute(() ->
+                        node.strong().atomic().submit(operation, attempt, SECOND, 10 * SECOND, outcome::complete));
+        return await(run, outcome);
     }
 
     private static String call(Run run, WriteAttempt attempt) {
@@ -197,7 +279,7 @@ final class RetryScenario {
                 .handle((entry, failure) -> failure == null ? entry.text() : failure.toString());
     }
 
-    private static String await(Run run, CompletableFuture<String> reply) {
+    private static <T> T await(Run run, CompletableFuture<T> reply) {
         run.await("no reply", reply::isDone, run.cluster::describe);
         return reply.join();
     }

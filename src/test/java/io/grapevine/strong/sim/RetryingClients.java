@@ -100,7 +100,7 @@ final class RetryingClients {
 
     /** @param counts whether each reply is the number of the write. Otherwise all replies to a write are equal */
     private void next(Series series, String name, int number, boolean counts) {
-        IdempotencyKey key = IdempotencyKey.of("", name + "#" + number, 0);
+        IdempotencyKey key = IdempotencyKey.of("", name, "#" + number, 0);
         Write write = series.on(name).apply(number);
         List<String> replies = new ArrayList<>();
         Consumer<String> judge = reply -> {
