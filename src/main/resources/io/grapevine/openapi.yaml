@@ -468,7 +468,9 @@ paths:
           schema: {type: string}
       responses:
         '200':
-          description: An endless stream, with one `Change` in each event or line.
+          description: >-
+            An endless stream, with one `Change` in each event or line. With `Accept: text/event-stream`, an empty
+            stream replaces 429 and 503, so that an `EventSource` reconnects.
           content:
             text/event-stream: {schema: {$ref: '#/components/schemas/Change'}}
             application/x-ndjson: {schema: {$ref: '#/components/schemas/Change'}}
@@ -1669,6 +1671,7 @@ components:
       description: >-
         A unique text, such as a UUID, that each retry of this write repeats. For a minute, a write to a strong key,
         an atomic key or a lock then happens once, and a retry gets the same response. It has no effect on merged keys.
+        Send it only with a write that may be repeated, because some clients resend any request that has it.
       schema: {type: string}
     WantDigest:
       name: Want-Repr-Digest
@@ -1703,7 +1706,11 @@ components:
         What any request can get: 400 for bad input, 401 or 403 for a missing permission, 408, 413 or 417 for a body
         that is too slow, too long or not expected, 421 for a foreign host name, 429 past a rate limit, 500 for an error
         in the node, and 503 if it cannot serve the request at present.
-      headers: {Retry-After: {$ref: '#/components/headers/Retry-After'}}
+      headers:
+        Retry-After: {$ref: '#/components/headers/Retry-After'}
+        Grapevine-Refused:
+          description: '`true` with a 503 means that the request did not happen. The 503 of a proxy lacks it.'
+          schema: {type: string}
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
       x-statuses: [400, 401, 403, 408, 413, 417, 421, 429, 500, 503]
     RefusedInDialect:

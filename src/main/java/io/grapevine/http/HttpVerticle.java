@@ -82,7 +82,7 @@ final class HttpVerticle extends VerticleBase {
     private void onRequest(HttpServerRequest request) {
         RequestDispatcher ready = dispatcher();
         if (ready == null) {
-            InvalidRequest.answer(request, 503, "the node is starting");
+            EarlyRequest.refuse(request, endpoint.settings());
         } else {
             ready.dispatch(request);
         }

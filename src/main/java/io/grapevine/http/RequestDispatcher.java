@@ -69,15 +69,21 @@ final class RequestDispatcher {
     }
 
     private void guard(HttpExchange exchange) throws BadRequestException {
-        if (ConnectionLimit.isExcess(exchange.channel())) {
+        boolean isExcess = ConnectionLimit.isExcess(exchange.channel());
+        if (isExcess) {
             exchange.endConnection();
-            if (!exchange.route().isProbe()) {
-                exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, "the node has as many connections as its file descriptors (ulimit -n) and"
-                        + " its memory allow: up to " + HttpSettings.MAX_CONNECTIONS + " on this port; use fewer");
-                return;
-            }
         }
-        if (browserGuard.refuseIfHarmful(exchange) || needsClientCertificate && ClientCertificate.refuseIfMissing(exchange)) {
+        // This guard is first, because it adds the CORS headers that a page needs to read any refusal.
+        if (browserGuard.refuseIfHarmful(exchange)) {
+            return;
+        }
+        if (isExcess && !exchange.route().isProbe()) {
+            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, "the node has as many connections as"
+                    + " its file descriptors (ulimit -n) and its memory allow: up to " + HttpSettings.MAX_CONNECTIONS
+                    + " on this port; use fewer");
+            return;
+        }
+        if (needsClientCertificate && ClientCertificate.refuseIfMissing(exchange)) {
             return;
         }
         AccessGuard accessGuard = AccessGuard.of(loop);

@@ -56,6 +56,8 @@ class ChangesInBrowserIT {
     private Path directory;
     private final Queue<String> reports = new ConcurrentLinkedQueue<>();
     private final Set<HttpConnection> feeds = ConcurrentHashMap.newKeySet();
+    /** The ports of other nodes, which get the next feeds. */
+    private final Queue<Integer> detours = new ConcurrentLinkedQueue<>();
     /** Whether the server makes the node believe that the page was connected to another one. */
     private volatile boolean isElsewhere;
     /** Whether the server refuses the next feed. Browsers do not ask again by themselves then. */
@@ -64,7 +66,7 @@ class ChangesInBrowserIT {
     @Test
     void aPageMissesNothingOrIsToldSo() {
         Required.orSkip(TOPIC, "grapevine.browser.required", Chromium.missing());
-        try (ServedNode node = ServedNode.start()) {
+        try (ServedNode node = ServedNode.start(); ServedNode draining = ServedNode.start()) {
             HttpClient toNode = node.vertx.createHttpClient();
             HttpServer server = ServedNode.await(node.vertx.createHttpServer()
                     .requestHandler(request -> answer(request, toNode, node.port())).listen(0, "127.0.0.1"));
@@ -78,6 +80,15 @@ class ChangesInBrowserIT {
                 breakOff();
                 node.put("/v1/entries/k/3", "");
                 awaitKeys("k/1,k/2,k/3");
+                assertThat(reports).containsOnlyOnce("reset ");
+
+                // The browser reconnects by itself, and still has its id.
+                draining.endpoint.drain();
+                detours.add(draining.port());
+                breakOff();
+                await().atMost(Patience.TIME).until(detours::isEmpty);
+                node.put("/v1/entries/k/3", "again");
+                await().atMost(Patience.TIME).until(() -> reports.contains("replaced k/1,k/2,k/3"));
                 assertThat(reports).containsOnlyOnce("reset ");
 
                 isElsewhere = true;
@@ -117,7 +128,8 @@ class ChangesInBrowserIT {
             isFull = false;
             request.response().setStatusCode(503).end();
         } else {
-            passOn(request, toNode, port);
+            Integer detour = request.path().equals("/v1/changes") ? detours.poll() : null;
+            passOn(request, toNode, detour == null ? port : detour);
         }
     }
 

@@ -272,6 +272,31 @@ class ChangesTest {
         }
     }
 
+    /** The entries are one page, and too large for the sockets' buffers, so the last ones change before they leave. */
+    @Test
+    void aListHasTheValueOfAnEntryThatChangesMeanwhile() {
+        for (int i = 0; i < 400; i++) {
+            cache().put("moving/" + i, "m".repeat(60_000).getBytes(StandardCharsets.UTF_8), WriteOptions.DEFAULT);
+        }
+        List.of("removed", "replaced", "%FF").forEach(key -> node.put("/v1/entries/moving/" + key, "old"));
+        try (FeedClient feed = follow("prefix=moving/&list=true&values=true")) {
+            assertThat(text(next(feed), "kind")).isEqualTo("reset");
+            JsonNode message = next(feed);
+            node.delete("/v1/entries/moving/removed");
+            String etag = node.put("/v1/entries/moving/replaced", "newer").header("ETag");
+            List<JsonNode> small = new ArrayList<>();
+            for (; text(message, "kind").equals("exists"); message = next(feed)) {
+                if (message.path("size").asInt() < 60_000) {
+                    small.add(message);
+                }
+            }
+            assertThat(small).extracting(each -> text(each, "value")).containsExactly("newer", "old");
+            assertThat(text(small.get(0), "etag")).isEqualTo(etag);
+        } finally {
+            node.delete("/v1/entries?prefix=moving/");
+        }
+    }
+
     @Test
     void theKernelEndsTheFeedOfAClientThatAcknowledgesNothing() throws IOException {
         Required.orSkip("the timeout of a feed", "grapevine.epoll.required",
@@ -369,6 +394,7 @@ class ChangesTest {
             ServedNode.Answer refused = node.get("/v1/changes");
             assertThat(refused.status()).isEqualTo(503);
             assertThat(refused.header("Retry-After")).isNotNull();
+            assertThat(node.get("/v1/changes", "Accept", "text/event-stream").body()).startsWith("retry: 5000\n");
             long sent = node.endpoint.feeds().sent();
             node.put("/v1/entries/many/7/x", "");
             await().atMost(Patience.TIME).until(() -> node.endpoint.feeds().sent() == sent + 2);

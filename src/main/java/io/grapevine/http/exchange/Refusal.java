@@ -11,6 +11,10 @@ public final class Refusal {
     private Refusal() {}
 
     static void answer(HttpExchange exchange, int status, String detail) {
+        if (EventSourceRetry.replaces(status, exchange.route(), exchange.request())) {
+            EventSourceRetry.answer(exchange, detail);
+            return;
+        }
         switch (exchange.route().api()) {
             case NATIVE -> Problem.answer(exchange, status, detail);
             case DISPERSE -> disperse(exchange, status);

@@ -55,7 +55,7 @@ public final class ChangesApi {
         if (exchange.isHead()) {
             exchange.header(HttpHeaders.CONTENT_TYPE, form.contentType()).answer(200);
         } else if (!open.tryOpen()) {
-            exchange.header(HttpHeaders.RETRY_AFTER, "5");
+            exchange.header(HttpHeaders.RETRY_AFTER, open.isEnding() ? "1" : "5");
             exchange.refuse(503, "the node is stopping, or already has " + OpenFeeds.MAX_READERS + " clients that follow changes; retry later or at another node");
         } else {
             AckTimeout.set(exchange.channel(), loop.settings().idleTimeoutMillis());

@@ -1,5 +1,6 @@
 package io.grapevine.http.feed;
 
+import io.grapevine.http.syntax.MediaType;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
@@ -13,7 +14,6 @@ enum FeedForm {
     LINES_WITH_VALUES(false, true);
 
     /** Both formats are always UTF-8, but without the parameter Python's requests assumes Latin-1, or returns bytes. */
-    private static final AsciiString EVENT_STREAM = AsciiString.cached("text/event-stream; charset=utf-8");
     private static final AsciiString JSON_LINES = AsciiString.cached("application/x-ndjson; charset=utf-8");
 
     private final boolean hasEvents;
@@ -34,7 +34,7 @@ enum FeedForm {
     }
 
     AsciiString contentType() {
-        return hasEvents ? EVENT_STREAM : JSON_LINES;
+        return hasEvents ? MediaType.EVENT_STREAM : JSON_LINES;
     }
 
     /** The first bytes. They tell browsers to connect again after a second. */

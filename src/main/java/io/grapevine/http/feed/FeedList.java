@@ -53,14 +53,22 @@ final class FeedList {
             isLastPage = lastKey == null;
             after = lastKey == null ? after : lastKey;
         }
-        KeyPage.Row row = rows.next();
-        return ChangeJson.exists(row, withValues ? value(row) : null);
+        byte[] json = null;
+        while (json == null && rows.hasNext()) {
+            json = withValues ? readWithValue(rows.next().key()) : ChangeJson.exists(rows.next(), null);
+        }
+        return json;
     }
 
-    /** Null also if the entry has changed: then a change with the value follows. */
-    private byte @Nullable [] value(KeyPage.Row row) {
-        byte[] key = KeyText.decode(row.key().getBytes(StandardCharsets.UTF_8));
+    /** Reads an entry again, because a page has no values, and may be old. Returns null if the entry is gone. */
+    private byte @Nullable [] readWithValue(String keyText) {
+        byte[] key = KeyText.decode(keyText.getBytes(StandardCharsets.UTF_8));
         CacheEntry entry = key == null ? null : cache.peek(ByteKeyCache.address(0, key), cache.nanos());
-        return entry == null || !entry.version().equals(row.version()) ? null : Change.valueOf(entry);
+        if (entry == null) {
+            return null;
+        }
+        KeyPage.Row row = new KeyPage.Row(
+                keyText, entry.listedLength(), entry.contentType(), entry.ttlNanos(), entry.version(), entry.type());
+        return ChangeJson.exists(row, Change.valueOf(entry));
     }
 }

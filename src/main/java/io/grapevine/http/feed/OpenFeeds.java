@@ -48,6 +48,10 @@ public final class OpenFeeds {
         return hasRoom;
     }
 
+    boolean isEnding() {
+        return ending;
+    }
+
     void onClosed() {
         readers.decrementAndGet();
     }

@@ -1,9 +1,10 @@
 package io.grapevine.http.guard;
 
-import io.grapevine.http.exchange.HttpExchange;
+import io.grapevine.http.exchange.Route;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -15,14 +16,14 @@ import java.util.stream.Collectors;
  * <p>Credentials are never allowed: a page has to send its token itself, and cannot use the cookies or the client
  * certificate of its visitor. Requests with an {@code Origin} header do not take the fast path.
  */
-final class AllowedOrigins {
+public final class AllowedOrigins {
 
     /** How long a browser may remember a preflight. The request itself is still checked each time. */
     private static final String PREFLIGHT_SECONDS = "7200";
 
     private final Set<String> origins;
 
-    AllowedOrigins(List<String> listed) {
+    public AllowedOrigins(List<String> listed) {
         this.origins = listed.stream().map(AllowedOrigins::serialized).collect(Collectors.toSet());
     }
 
@@ -32,32 +33,30 @@ final class AllowedOrigins {
     }
 
     /** Prepares the CORS headers of the response. Returns whether a page of a listed origin sent the request. */
-    boolean admit(HttpExchange exchange) {
+    public boolean admit(HttpServerRequest request, Route route) {
         if (origins.isEmpty()) {
             return false;
         }
-        String origin = exchange.request().getHeader(HttpHeaders.ORIGIN);
+        String origin = request.getHeader(HttpHeaders.ORIGIN);
         boolean isListed = origin != null && origins.contains(origin);
         // At the last moment, because a handler that fails clears the headers.
-        exchange.response().headersEndHandler(end -> {
-            exchange.response().headers().add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
+        request.response().headersEndHandler(end -> {
+            request.response().headers().add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
             if (isListed) {
-                allow(exchange, origin);
+                allow(request, route, origin);
             }
         });
         return isListed;
     }
 
-    private static void allow(HttpExchange exchange, String origin) {
-        MultiMap headers = exchange.response().headers();
+    private static void allow(HttpServerRequest request, Route route, String origin) {
+        MultiMap headers = request.response().headers();
         headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
                 .set(HttpHeaders.ACCESS_CONTROL_EXPOSE_HEADERS, "*");
-        if (exchange.method() == HttpMethod.OPTIONS) {
+        if (request.method() == HttpMethod.OPTIONS) {
             // The wildcard does not cover Authorization.
             headers.set(HttpHeaders.ACCESS_CONTROL_ALLOW_HEADERS, "Authorization, *")
-                    .set(
-                            HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS,
-                            exchange.route().allow())
+                    .set(HttpHeaders.ACCESS_CONTROL_ALLOW_METHODS, route.allow())
                     .set(HttpHeaders.ACCESS_CONTROL_MAX_AGE, PREFLIGHT_SECONDS);
         }
     }

@@ -51,7 +51,7 @@ public final class BrowserGuard {
     public boolean refuseIfHarmful(HttpExchange exchange) {
         HttpServerRequest request = exchange.request();
         MultiMap headers = request.headers();
-        boolean isListed = origins.admit(exchange);
+        boolean isListed = origins.admit(request, exchange.route());
         if (!isFromBrowser(headers)) {
             return false;
         }

@@ -10,6 +10,7 @@ import java.util.Locale;
 public final class MediaType {
 
     public static final AsciiString JSON = AsciiString.cached("application/json");
+    public static final AsciiString EVENT_STREAM = AsciiString.cached("text/event-stream; charset=utf-8");
     public static final AsciiString PROBLEM = AsciiString.cached("application/problem+json");
     public static final AsciiString PLAIN = AsciiString.cached("text/plain; charset=utf-8");
     public static final AsciiString BYTES = AsciiString.cached(WriteOptions.DEFAULT.contentType());
