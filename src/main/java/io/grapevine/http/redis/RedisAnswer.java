@@ -121,7 +121,8 @@ final class RedisAnswer {
         lacksReply = reason.equals(MISSING);
         status = statusOf(reason);
         out.writeStartObject();
-        out.writeStringField("error", lacksReply ? MISSING : "EXECABORT nothing was run, because of an error: " + reason);
+        out.writeStringField("error",
+                lacksReply ? MISSING : "EXECABORT nothing was run, because of an error: " + reason);
         out.writeEndObject();
     }
 

@@ -98,6 +98,7 @@ final class RetryScenario {
 
             assertThat(call(run, keyed("a"))).isEqualTo("1");
             assertThat(call(run, keyed("b"))).isEqualTo("2");
+            assertThat(call(run, keyed("namesake", "a"))).isEqualTo("3");
         });
     }
 
