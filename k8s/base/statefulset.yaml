@@ -109,6 +109,11 @@ spec:
             # after SIGTERM, and asks their clients to connect anew.
             - name: GRAPEVINE_DRAIN
               value: 5s
+            # Lets `grapevine doctor` and the alerts report a majority of the pods on one machine.
+            - name: GRAPEVINE_MACHINE
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
           ports:
             - name: http
               containerPort: 8080

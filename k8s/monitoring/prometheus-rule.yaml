@@ -45,6 +45,20 @@ spec:
           annotations:
             summary: "nodes of {{ $labels.job }} do not see the same members alive: the network is partitioned"
             runbook_url: docs/RUNBOOK.md#grapevineviewsdiffer
+        # A majority of the voters or of the nodes is on one machine, and the cluster uses several machines.
+        - alert: GrapevineSharedMachine
+          expr: >-
+            (sum by (job, namespace, machine) (grapevine_machine_voters{machine!=""})
+            > on (job, namespace) group_left max by (job, namespace) (grapevine_strong_voters > 1) / 2
+            or sum by (job, namespace, machine) (grapevine_machine_nodes{machine!=""})
+            > on (job, namespace) group_left count by (job, namespace) (grapevine_ready) / 2)
+            and on (job, namespace)
+            count by (job, namespace) (count by (job, namespace, machine) (grapevine_machine_nodes{machine!=""})) > 1
+          for: 15m
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.job }} loses its majority if the machine {{ $labels.machine }} fails"
+            runbook_url: docs/RUNBOOK.md#grapevinesharedmachine
         - alert: GrapevinePeerBehind
           expr: grapevine_peer_behind_seconds > 10
           for: 2m
@@ -146,6 +160,12 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} cannot write its snapshot to disk"
             runbook_url: docs/RUNBOOK.md#grapevinesnapshotsfail
+        - alert: GrapevineSnapshotOverdue
+          expr: grapevine_snapshot_overdue > 0
+          labels: { severity: warning }
+          annotations:
+            summary: "a snapshot of {{ $labels.instance }} is overdue, because its disk does not answer"
+            runbook_url: docs/RUNBOOK.md#grapevinesnapshotoverdue
         - alert: GrapevineLogFails
           expr: grapevine_log_failing > 0
           labels: { severity: critical }

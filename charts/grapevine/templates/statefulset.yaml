@@ -128,6 +128,10 @@ spec:
             - name: GRAPEVINE_DRAIN
               value: {{ . }}s
             {{- end }}
+            - name: GRAPEVINE_MACHINE
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
             {{- if .Values.tokens.enabled }}
             - name: ACCESS_DIRECTORY
               value: /etc/grapevine-access

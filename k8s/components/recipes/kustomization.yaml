@@ -16,6 +16,12 @@ patches:
         value:
           name: STRONG_KEYS
           value: limit/
+      # Evicting a counter would reset its limit.
+      - op: add
+        path: /spec/template/spec/containers/0/env/-
+        value:
+          name: STRONG_EVICTION_POLICY
+          value: noeviction
       # A full cache keeps the flags, which have no TTL. A mirror never reads them, so they would be evicted first.
       - op: add
         path: /spec/template/spec/containers/0/env/-

@@ -302,3 +302,65 @@ tests:
             exp_annotations:
               summary: "programs use merged keys of g as if there were one server, and can do work twice"
               runbook_url: docs/RUNBOOK.md#grapevinekeysneedorder
+
+  - name: a volume hangs for five minutes
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_snapshot_overdue{job="g",namespace="shop",instance="a"}', values: "0x4 1x4 0x4" }
+    alert_rule_test:
+      - { eval_time: 4m, alertname: GrapevineSnapshotOverdue }
+      - { eval_time: 10m, alertname: GrapevineSnapshotOverdue }
+      - eval_time: 5m
+        alertname: GrapevineSnapshotOverdue
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, instance: a, severity: warning }
+            exp_annotations:
+              summary: "a snapshot of a is overdue, because its disk does not answer"
+              runbook_url: docs/RUNBOOK.md#grapevinesnapshotoverdue
+
+  - name: a majority is on one of several machines
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_strong_voters{job="g",namespace="spread",instance="a"}', values: "3x20" }
+      - { series: 'grapevine_ready{job="g",namespace="spread",instance="a"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="spread",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="spread",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="spread",instance="b"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="spread",instance="b",machine="y"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="spread",instance="b",machine="y"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="spread",instance="c"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="spread",instance="c",machine="z"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="spread",instance="c",machine="z"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="laptop",instance="a"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="laptop",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="laptop",instance="b"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="laptop",instance="b",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="nodes",instance="a"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="nodes",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="nodes",instance="b"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="nodes",instance="b",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="nodes",instance="c"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="nodes",instance="c",machine="y"}', values: "1x20" }
+      - { series: 'grapevine_strong_voters{job="g",namespace="voters",instance="a"}', values: "3x20" }
+      - { series: 'grapevine_ready{job="g",namespace="voters",instance="a"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="voters",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="voters",instance="a",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="voters",instance="b"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="voters",instance="b",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="voters",instance="b",machine="x"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="voters",instance="c"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="voters",instance="c",machine="y"}', values: "1x20" }
+      - { series: 'grapevine_machine_voters{job="g",namespace="voters",instance="c",machine="y"}', values: "1x20" }
+      - { series: 'grapevine_ready{job="g",namespace="voters",instance="d"}', values: "1x20" }
+      - { series: 'grapevine_machine_nodes{job="g",namespace="voters",instance="d",machine="z"}', values: "1x20" }
+    alert_rule_test:
+      - { eval_time: 10m, alertname: GrapevineSharedMachine }
+      - eval_time: 20m
+        alertname: GrapevineSharedMachine
+        exp_alerts:
+          - exp_labels: { job: g, namespace: nodes, machine: x, severity: warning }
+            exp_annotations: &shared
+              summary: "g loses its majority if the machine x fails"
+              runbook_url: docs/RUNBOOK.md#grapevinesharedmachine
+          - exp_labels: { job: g, namespace: voters, machine: x, severity: warning }
+            exp_annotations: *shared

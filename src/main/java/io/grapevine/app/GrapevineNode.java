@@ -5,6 +5,7 @@ import io.grapevine.app.meters.AccessMetrics;
 import io.grapevine.app.meters.DiskMetrics;
 import io.grapevine.app.meters.FeedMetrics;
 import io.grapevine.app.meters.HttpsMetrics;
+import io.grapevine.app.meters.MachineMetrics;
 import io.grapevine.app.meters.PortMetrics;
 import io.grapevine.app.meters.ReadMetrics;
 import io.grapevine.app.meters.TrafficMetrics;
@@ -124,7 +125,7 @@ public final class GrapevineNode {
         PeerServices peers =
                 new PeerServices(vertx, () -> new NodeLinks(vertx, config.name(), config.cluster(), keyring));
         this.core = new NodeCore(vertx, gossip.context(), driver, ByteKeyCache.of(cache), peers, keyring,
-                files.access(), new ClientCounts(), new ArrayList<>(), configFile == null);
+                files.access(), new ClientCounts(), new ArrayList<>(), Deployment.of(config.name(), configFile));
         parts.all().forEach(part -> part.attach(core));
         SnapshotCounters disk = new SnapshotCounters();
         this.metrics = new NodeMetrics(driver, all -> bindMetrics(all, disk));
@@ -136,7 +137,7 @@ public final class GrapevineNode {
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save);
         this.reloader =
                 new Reloader(config, configFile, driver, ByteKeyCache.of(cache).settings(), core.access(), parts.all());
-        this.checks = new NodeChecks(core, config, reloader, cluster, ports.http().tls(), parts.all());
+        this.checks = new NodeChecks(core, config, reloader, cluster, disk, ports.http().tls(), parts.all());
         driver.run((node, now) -> node.replication().shrinkBuffers(SmallHeap.share()));
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
@@ -152,6 +153,7 @@ public final class GrapevineNode {
         all.info(config.name(), config.cluster(), ProductVersion.number());
         PortMetrics.bind(all, gossip.socketCounters(), gossip.streamCounters());
         DiskMetrics.bind(all, disk);
+        MachineMetrics.bind(all, config.name(), core.deployment().machine(), parts.raftGroup());
         AccessMetrics.bind(all, core.access(), StartupWarnings.isOpen(config));
         HttpsMetrics.bind(all, ports.http());
         FeedMetrics.bind(all, ports.http().feeds());

@@ -6,6 +6,7 @@ import io.grapevine.cache.WriteAdmission;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.disk.SnapshotCounters;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.tls.ServerTls;
 import io.grapevine.node.MemoryGuard;
@@ -36,11 +37,15 @@ final class NodeChecks implements LocalNode {
 
     /** Evictions count if they happened within so many minutes. */
     private static final int EVICTION_MINUTES = 10;
+    private static final String SECURE_PODS = "Use the overlay 'secured', or tokens.enabled and tls.enabled of the"
+            + " chart. Follow 'Secure a running cluster' in the manual, which needs no downtime.";
 
     private final Vertx vertx;
     private final NodeConfig config;
     private final Reloader reloader;
     private final Cluster cluster;
+    private final SnapshotCounters disk;
+    private final Deployment deployment;
     private final ByteKeyCache keys;
     private final NodeDriver driver;
     private final @Nullable ServerTls tls;
@@ -52,12 +57,14 @@ final class NodeChecks implements LocalNode {
     private volatile long timer = -1;
     private volatile long unclaimedTimer = -1;
 
-    NodeChecks(NodeCore core, NodeConfig config, Reloader reloader, Cluster cluster, @Nullable ServerTls tls,
-            List<NodePart> parts) {
+    NodeChecks(NodeCore core, NodeConfig config, Reloader reloader, Cluster cluster, SnapshotCounters disk,
+            @Nullable ServerTls tls, List<NodePart> parts) {
         this.vertx = core.vertx();
         this.config = config;
         this.reloader = reloader;
         this.cluster = cluster;
+        this.disk = disk;
+        this.deployment = core.deployment();
         this.keys = core.keys();
         this.driver = core.driver();
         this.tls = tls;
@@ -100,7 +107,7 @@ final class NodeChecks implements LocalNode {
 
     @Override
     public List<String> namedVoters() {
-        return PartSettings.upgradeVoters(config);
+        return config.effectiveStrong().voters();
     }
 
     @Override
@@ -116,7 +123,7 @@ final class NodeChecks implements LocalNode {
         checkMemory(loaded, findings);
         checkConfigFile(findings);
         return new NodeReport(ProductVersion.number(), loaded.cache().maxBytes(), MemoryShares.describe(loaded),
-                SharedFields.of(config, loaded), findings);
+                deployment.machine(), SharedFields.of(config, loaded), findings);
     }
 
     private void checkState(List<Finding> findings) {
@@ -129,7 +136,11 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.SNAPSHOTS_FAIL, "The last snapshot could not be written.",
                     "Free space in disk.directory, or repair the disk. The event snapshot-failed in the log has the reason."));
         }
-        if (unclaimed != null) {
+        if (disk.isOverdue()) {
+            findings.add(finding(Check.SNAPSHOT_OVERDUE, "A snapshot is overdue, because the disk does not answer.",
+                    "Repair the volume of disk.directory. Until then, do not stop all nodes at once."));
+        } else if (unclaimed != null) {
+            // This reads the directory, so it would hang with the disk.
             unclaimed.finding().ifPresent(findings::add);
         }
     }
@@ -139,7 +150,7 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.DATAGRAMS_DROPPED,
                     "The network drops UDP datagrams of gossip.maxDatagramBytes (" + config.gossip().maxDatagramBytes()
                             + ") to other nodes, so large ones go over TCP.",
-                    "Lower gossip.maxDatagramBytes to the MTU of the path minus 48, and restart one node at a time."
+                    "Lower gossip.maxDatagramBytes to the MTU of the path minus 48, and " + deployment.howToRestart()
                             + " The event datagrams-dropped in the log names the receivers."));
         }
     }
@@ -160,11 +171,13 @@ final class NodeChecks implements LocalNode {
         if (loaded.access() == null && (isHttpOpen || isRedisOpen)) {
             String ports = isHttpOpen && isRedisOpen ? "HTTP and Redis ports" : isHttpOpen ? "HTTP port" : "Redis port";
             findings.add(finding(Check.OPEN_PORT, "Other machines can read and change all keys through the " + ports + " without a token.",
-                    "Add access.tokens to the config, and run 'grapevine reload --all'."));
+                    deployment.isPod() ? SECURE_PODS
+                            : "Add access.tokens to the config, and " + deployment.howToReload()));
         }
         if (StartupWarnings.isGossipOpen(config)) {
             findings.add(finding(Check.NO_GOSSIP_SECRET, "Any machine that reaches the gossip port can join the cluster and read all keys.",
-                    "Set gossip.secret on all nodes. The manual shows how to add it without downtime."));
+                    deployment.isPod() ? SECURE_PODS
+                            : "Set gossip.secret on all nodes. The manual shows how to add it without downtime."));
         }
     }
 
@@ -176,7 +189,7 @@ final class NodeChecks implements LocalNode {
 
     private void checkMemory(NodeConfig loaded, List<Finding> findings) {
         String limit = "cache.maxBytes (" + SharedFields.maxBytes(loaded) + ")";
-        String raise = "Remove keys or give them a ttl, or raise cache.maxBytes and run 'grapevine reload --all'.";
+        String raise = "raise " + deployment.memorySetting() + " and " + deployment.howToReload();
         MemoryGuard memory = keys.driver().call((node, now) -> node.memoryGuard());
         if (memory.retainsForAbsentMember()) {
             findings.add(finding(Check.ABSENT_MEMBER, memory.describeAbsence(), memory.absenceAdvice()));
@@ -186,16 +199,16 @@ final class NodeChecks implements LocalNode {
                     + ", and the policy is noeviction.";
             findings.add(memory.countsDataForAbsentMember()
                     ? finding(Check.WRITES_REFUSED, problem + " " + memory.describeAbsence(), memory.absenceAdvice())
-                    : finding(Check.WRITES_REFUSED, problem, raise));
+                    : finding(Check.WRITES_REFUSED, problem, "Remove keys or give them a ttl, or " + raise));
         }
         // The default policy is no problem: nobody has chosen it.
         if (loaded.cache().evictionPolicy() == CacheEvictionPolicy.VOLATILE_LRU) {
             StartupWarnings.unusedEvictionPolicy(loaded).ifPresent(warning -> findings.add(finding(Check.UNUSED_POLICY, "In the config, " + warning + ".",
-                    "Change the config on all nodes, and run 'grapevine reload --all'.")));
+                    "Change the config on all nodes, and " + deployment.howToReload())));
         }
         if (hasEvictedLately()) {
             findings.add(finding(Check.EVICTIONS, "Entries were evicted in the last " + EVICTION_MINUTES + " minutes to stay within " + limit + ".",
-                    "If they should stay, raise cache.maxBytes and run 'grapevine reload --all'. For a pure cache, use '--ignore evictions'."));
+                    "If they should stay, " + raise + " For a pure cache, use '--ignore evictions'."));
         }
         long heapBytes = Runtime.getRuntime().maxMemory();
         Stream.concat(StartupWarnings.memory(List.of(loaded), heapBytes).stream(), StartupWarnings.limit(heapBytes, MemoryLimit.bytes()).stream())

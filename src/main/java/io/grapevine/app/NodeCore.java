@@ -18,7 +18,6 @@ import java.util.List;
  * @param keyring the secrets of the cluster
  * @param clients counts what each client does, on all ports
  * @param routes a part adds its HTTP handlers here
- * @param isEmbedded whether a program has started the node, and not a config file
  */
 public record NodeCore(
         Vertx vertx,
@@ -30,4 +29,10 @@ public record NodeCore(
         CurrentAccess access,
         ClientCounts clients,
         List<HttpPart> routes,
-        boolean isEmbedded) {}
+        Deployment deployment) {
+
+    /** Whether a program has started the node, and not a config file. */
+    public boolean isEmbedded() {
+        return deployment.kind() == Deployment.Kind.NO_FILE;
+    }
+}

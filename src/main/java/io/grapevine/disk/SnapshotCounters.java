@@ -1,5 +1,6 @@
 package io.grapevine.disk;
 
+import io.grapevine.base.Watchdog;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts a node's snapshots, and describes the last one. Thread-safe. Everything is 0 if the node has none. */
@@ -9,6 +10,7 @@ public final class SnapshotCounters {
     final LongAdder failed = new LongAdder();
     final LongAdder skipped = new LongAdder();
     final LongAdder loaded = new LongAdder();
+    final Watchdog watchdog = new Watchdog();
     private volatile long bytes;
     private volatile long tookNanos;
     private volatile boolean any;
@@ -22,6 +24,11 @@ public final class SnapshotCounters {
     /** Files that could not be written. */
     public long failed() {
         return failed.sum();
+    }
+
+    /** Whether the thread that writes the snapshots is stuck on the disk. */
+    public boolean isOverdue() {
+        return watchdog.isStalled();
     }
 
     /** Files that were skipped at the start, because they are damaged or foreign. */

@@ -2,6 +2,7 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
 import io.grapevine.base.SnapshotStatus;
+import io.grapevine.base.Watchdog;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
 import java.io.IOException;
@@ -106,6 +107,21 @@ final class SnapshotKeeper {
             return settings.intervalMillis();
         }
         return settings.pauseMillis(counters.written() > 0 ? counters.bytes() : driver.map().counts().liveBytes());
+    }
+
+    /** Reports a disk that hangs, which the writing thread cannot do. For a timer on another thread. */
+    void checkProgress() {
+        if (!counters.watchdog.onTick()) {
+            return;
+        }
+        String disk = "the disk of " + settings.directory();
+        if (counters.isOverdue()) {
+            report(NodeEvent.Level.ALARM, "snapshot-overdue", "a snapshot is overdue, because " + disk
+                    + " has not answered for " + Watchdog.STALL_SECONDS + " s. Merged keys are still served,"
+                    + " but this node does not save their changes");
+        } else if (!failing) {
+            report(NodeEvent.Level.INFO, "snapshot-again", disk + " answers again");
+        }
     }
 
     /** Frees what the snapshots take of the room that the log needs. */

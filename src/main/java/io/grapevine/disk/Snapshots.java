@@ -2,6 +2,7 @@ package io.grapevine.disk;
 
 import io.grapevine.base.Reason;
 import io.grapevine.base.SnapshotStatus;
+import io.grapevine.base.Watchdog;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
@@ -156,6 +157,13 @@ public final class Snapshots {
     public void begin() {
         repeat(keeper::pauseMillis, () -> keeper.write(step(() -> ending)));
         repeat(() -> GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
+        vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> {
+            if (ending) {
+                vertx.cancelTimer(timer);
+            } else {
+                keeper.checkProgress();
+            }
+        });
     }
 
     private void repeat(LongSupplier pauseMillis, Runnable task) {
@@ -271,6 +279,7 @@ public final class Snapshots {
 
     private Future<Void> write(Runnable writing) {
         return run(() -> {
+            counters.watchdog.onProgress();
             if (!partlyLoaded) {
                 writing.run();
             }
@@ -281,6 +290,7 @@ public final class Snapshots {
     private BooleanSupplier step(BooleanSupplier givenUp) {
         return () -> {
             steppedNanos = System.nanoTime();
+            counters.watchdog.onProgress();
             return givenUp.getAsBoolean();
         };
     }

@@ -102,7 +102,11 @@ final class ForgetTest {
     @Test
     void aNamedVoterStays(@TempDir Path directory) {
         try (OperatedCluster cluster = cluster(directory, 3, config -> config.voters("node-1", "node-2", "node-3"))) {
-            cluster.stop(3);
+            soon().until(() -> cluster.http(1).call("PUT", "/v1/atomic/key", new byte[1]).statusCode() < 300);
+            cluster.awaitVoters();
+            cluster.crash(3);
+            soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor"))
+                    .contains("member-down", "voter-short", "start a new node named node-3").doesNotContain("forget"));
             expect(cluster, "4 grapevine: node-3 is listed in strong.voters", "forget", "node-3", "--force");
         }
     }

@@ -38,6 +38,7 @@ final class OperatedCluster implements AutoCloseable {
     private final Path directory;
     private final List<Integer> gossipPorts;
     private final Map<Integer, ConfigText> configs = new TreeMap<>();
+    private final Map<Integer, Map<String, String>> environments = new TreeMap<>();
     private final Map<Integer, GrapevineNode> running = new TreeMap<>();
 
     /** Writes the configs of some nodes, each with a Redis port, and starts none. */
@@ -76,6 +77,11 @@ final class OperatedCluster implements AutoCloseable {
         config.in(directory);
     }
 
+    /** The variables that a node gets at its next start. The caller may change them. */
+    Map<String, String> environment(int number) {
+        return environments.computeIfAbsent(number, first -> new TreeMap<>());
+    }
+
     void editAll(Consumer<ConfigText> change) {
         configs.keySet().forEach(number -> edit(number, change));
     }
@@ -90,7 +96,8 @@ final class OperatedCluster implements AutoCloseable {
     }
 
     void start(int number, NodeClock clock) {
-        ConfigFile file = new ConfigFile(directory.resolve("node-" + number + ".json"), ConfigReader.ofProcess());
+        ConfigFile file = new ConfigFile(directory.resolve("node-" + number + ".json"),
+                new ConfigReader(environment(number), Runtime.getRuntime().maxMemory()), environment(number));
         try {
             running.put(number, Cluster.result(GrapevineNode.start(vertx, file.read(), clock, file)));
         } catch (ConfigException e) {

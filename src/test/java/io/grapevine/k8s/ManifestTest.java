@@ -406,6 +406,7 @@ final class ManifestTest {
     private Map<String, String> environmentWithoutRecipes() {
         Map<String, String> environment = environment(Map.of());
         environment.remove("STRONG_KEYS", "limit/");
+        environment.remove("STRONG_EVICTION_POLICY", "noeviction");
         return environment;
     }
 

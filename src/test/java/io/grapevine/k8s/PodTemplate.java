@@ -56,8 +56,8 @@ final class PodTemplate {
      * @param secret the keys of Secrets and ConfigMaps. A key may be absent only if the manifest marks it as optional
      */
     Map<String, String> environment(String pod, String namespace, String address, Map<String, String> secret) {
-        Map<String, String> fields =
-                Map.of("metadata.name", pod, "metadata.namespace", namespace, "status.podIP", address);
+        Map<String, String> fields = Map.of("metadata.name", pod, "metadata.namespace", namespace,
+                "status.podIP", address, "spec.nodeName", "machine-of-" + pod);
         Map<String, String> environment = new LinkedHashMap<>();
         variables().forEach((name, variable) -> {
             JsonNode field = variable.at("/valueFrom/fieldRef/fieldPath");

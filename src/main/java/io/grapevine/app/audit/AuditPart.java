@@ -4,12 +4,15 @@ import io.grapevine.app.DataDirectory;
 import io.grapevine.app.NodeCore;
 import io.grapevine.app.NodePart;
 import io.grapevine.app.StartException;
+import io.grapevine.base.Watchdog;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.FullLogPolicy;
 import io.grapevine.config.LogConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.http.audit.AuditRoutes;
+import io.grapevine.ops.admin.Check;
+import io.grapevine.ops.admin.Finding;
 import io.grapevine.ops.history.ClusterHistory;
 import io.grapevine.ops.history.LogSettings;
 import io.grapevine.ops.history.WriteLog;
@@ -17,6 +20,7 @@ import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.ops.verify.Verifier;
 import io.grapevine.protocol.MemberTraits;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -32,6 +36,8 @@ public final class AuditPart implements NodePart {
     private @Nullable ClusterHistory history;
     private Verifier verifier;
     private NodeDriver driver;
+    private Vertx vertx;
+    private volatile long watchdogTimer = -1;
 
     public AuditPart(NodeConfig config) {
         this.config = config;
@@ -85,6 +91,7 @@ public final class AuditPart implements NodePart {
     @Override
     public void attach(NodeCore core) {
         driver = core.driver();
+        vertx = core.vertx();
         if (log != null) {
             history = new ClusterHistory(core.vertx(), driver, log, config.cluster(), core.keyring());
             core.peers().serve(ClusterHistory.PROTOCOL, history::accept);
@@ -96,8 +103,21 @@ public final class AuditPart implements NodePart {
 
     @Override
     public void serve(Cluster cluster) {
-        if (log != null) {
-            log.start(driver);
+        WriteLog opened = log;
+        if (opened != null) {
+            opened.start(driver);
+            watchdogTimer = vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> opened.checkProgress());
+        }
+    }
+
+    @Override
+    public void examine(List<Finding> findings) {
+        if (log != null && log.counters().isFailing()) {
+            findings.add(new Finding(
+                    Check.LOG_FAILS,
+                    List.of(config.name()),
+                    "The audit log cannot be written.",
+                    "Free or repair the disk of log.directory. A restart before that loses the buffered records."));
         }
     }
 
@@ -108,6 +128,7 @@ public final class AuditPart implements NodePart {
 
     @Override
     public Future<?> close() {
+        vertx.cancelTimer(watchdogTimer);
         return verifier.close().eventually(() -> history == null ? Future.succeededFuture() : history.close());
     }
 }

@@ -13,6 +13,8 @@ public final class DiskMetrics {
                 "Age of the last snapshot. If all nodes crash, later writes are lost."
                 + " If it exceeds disk.interval plus the time to write one, snapshots are failing.",
                 disk, SnapshotCounters::ageSeconds);
+        metrics.gauge("grapevine.snapshot.overdue", "1 while no snapshot can be written, because the disk hangs.",
+                disk, counters -> counters.isOverdue() ? 1 : 0);
         metrics.gauge("grapevine.snapshot.bytes", "Size of the last snapshot. The disk needs room for three.", disk, SnapshotCounters::bytes);
         metrics.gauge("grapevine.snapshot.write.seconds", "How long the last snapshot took to write. If this is close to disk.interval, raise the interval.",
                 disk,

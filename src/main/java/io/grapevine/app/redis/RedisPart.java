@@ -157,7 +157,8 @@ public final class RedisPart implements NodePart, CommandTraffic {
                         List.of(),
                         "Clients on several nodes compete for merged keys with the prefix \"" + seen.prefix() + "\": "
                                 + seen.kind().risk() + ".",
-                        "Add \"" + seen.prefix() + "\" to strong.keys on all nodes, and restart one node at a time."))
+                        "Add \"" + seen.prefix() + "\" to strong.keys on all nodes, and "
+                                + core.deployment().howToRestart()))
                 .forEach(findings::add);
     }
 

@@ -9,13 +9,15 @@ import io.grapevine.ops.admin.RaftGroup;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
+import io.grapevine.strong.VoterHealth;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The Raft group for the operations of an operator. Thread-safe. */
-record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong) implements RaftGroup {
+record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong, List<String> namedVoters)
+        implements RaftGroup {
 
     /** How long the leader may take to confirm that this node has all acknowledged writes. */
     private static final long BARRIER_SECONDS = 5;
@@ -61,8 +63,7 @@ record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong) 
                     Check.VOTER_SHORT,
                     List.of(),
                     health.summary() + ".",
-                    "Do not restart another voter now. Repair or replace that voter, or remove it"
-                            + " with 'grapevine forget NAME' if it is gone for good."));
+                    "Do not restart another voter now. " + advice(health)));
         } else if (health.isPair()) {
             findings.add(new Finding(
                     Check.VOTER_SHORT,
@@ -80,5 +81,25 @@ record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong) 
                             + " node and a network partition.",
                     "Run at least three nodes. If you set strong.voters, list three."));
         }
+    }
+
+    private String advice(StrongHealth health) {
+        List<String> steps = health.voters().stream()
+                .filter(voter -> !voter.isHealthy())
+                .map(this::advice)
+                .toList();
+        return steps.isEmpty() ? "Run at least three nodes, and wait until they vote." : String.join(" ", steps);
+    }
+
+    private String advice(VoterHealth voter) {
+        String name = voter.name();
+        return switch (voter.state()) {
+            case MISSING ->
+                "Start " + name + ", or repair its network. If it is gone for good, "
+                        + Finding.howToReplace(name, namedVoters) + ".";
+            case DISK_FAILING -> "Free or repair the disk of " + name + ".";
+            case LAGGING -> "Check the disk, CPU and network of " + name + ".";
+            case LOADING, JOINING, IN_STEP -> "Wait until " + name + " is in sync.";
+        };
     }
 }

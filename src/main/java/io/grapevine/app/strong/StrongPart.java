@@ -1,6 +1,7 @@
 package io.grapevine.app.strong;
 
 import io.grapevine.app.DataDirectory;
+import io.grapevine.app.Deployment;
 import io.grapevine.app.NodeCore;
 import io.grapevine.app.NodePart;
 import io.grapevine.app.NodeRandom;
@@ -109,8 +110,7 @@ public final class StrongPart implements NodePart {
      * The name of pod 0, if the node runs on Kubernetes and is named after its pod of a StatefulSet; otherwise empty.
      */
     private static String firstPod(String name, Map<String, String> environment) {
-        boolean isPod = name.equals(environment.get("POD_NAME"))
-                || name.equals(environment.get("HOSTNAME")) && environment.containsKey("KUBERNETES_SERVICE_HOST");
+        boolean isPod = Deployment.isNamedAfterPod(name, environment);
         // The random suffix of a Deployment's pod has five characters, which may all be digits.
         return isPod && name.matches(".+-[0-9]{1,4}") ? name.substring(0, name.lastIndexOf('-')) + "-0" : "";
     }
@@ -187,7 +187,8 @@ public final class StrongPart implements NodePart {
     }
 
     public RaftGroup group() {
-        return new StrongGroup(core.driver(), service, keys);
+        return new StrongGroup(
+                core.driver(), service, keys, config.effectiveStrong().voters());
     }
 
     @Override
@@ -213,8 +214,9 @@ public final class StrongPart implements NodePart {
                     "Writes to strong keys are refused: they have used up their share of cache.maxBytes ("
                             + SharedFields.maxBytes(loaded) + "), and strong.evictionPolicy ("
                             + keys.evictionRule().policy().label() + ") lets none of them be evicted.",
-                    "Remove keys, or change cache.maxBytes, strong.evictionPolicy or"
-                            + " strong.neverEvict and run 'grapevine reload --all'."));
+                    "Remove keys, or change " + core.deployment().memorySetting()
+                            + ", strong.evictionPolicy or strong.neverEvict and "
+                            + core.deployment().howToReload()));
         }
         StrongHealth health = keys.health();
         if (health == null) {
@@ -232,7 +234,10 @@ public final class StrongPart implements NodePart {
                     Check.STRONG_WITHOUT_DISK,
                     "The node is a voter without a disk: strong keys, atomic keys and locks can be lost if"
                             + " most voters stop at the same time.",
-                    "Set disk.directory, and restart one node at a time."));
+                    core.deployment().isPod()
+                            ? "Add volumes with the component 'disk', or disk.enabled of the chart. The manual has"
+                                    + " the steps for a running cluster."
+                            : "Set disk.directory, and restart one node at a time."));
         }
     }
 

@@ -33,12 +33,14 @@ final class Doctor {
     private final NodeDriver driver;
     private final MemberCalls calls;
     private final RaftGroup strong;
+    private final LocalNode local;
     private final UdpCheck udp;
 
     Doctor(NodeDriver driver, MemberCalls calls, RaftGroup strong, LocalNode local) {
         this.driver = driver;
         this.calls = calls;
         this.strong = strong;
+        this.local = local;
         this.udp = new UdpCheck(driver, calls);
         calls.handle(REPORT, request -> local.report().toJson());
     }
@@ -56,6 +58,8 @@ final class Doctor {
         reports.values().forEach(report -> findings.addAll(report.findings()));
         checkMembers(replies, udpBlocked, findings);
         strong.examine(findings);
+        MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),
+                driver.call((node, now) -> node.members().count()), strong.voters(), findings);
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
         checkClocks(replies.replies(), findings);
@@ -87,10 +91,12 @@ final class Doctor {
         if (!dead.isEmpty()) {
             // No member can be forgotten while strong keys have no leader.
             String when = strong.lacksLeader() ? " once strong keys have a leader" : "";
+            String replace = dead.stream().limit(MAX_NAMED).map(name -> Finding.howToReplace(name, local.namedVoters()))
+                    .collect(Collectors.joining(", "));
             findings.add(new Finding(Check.MEMBER_DOWN, dead,
                     "The node has crashed, or is cut off from the network." + (isIsolated ? orIsolated : ""),
                     (isIsolated ? "First run 'grapevine doctor' at that node. If it is down, start" : "Start")
-                            + " it again. If it is gone for good, run 'grapevine forget " + (dead.size() == 1 ? dead.get(0) : "NAME") + "'" + when + "."));
+                            + " it again. If it is gone for good, " + replace + when + "."));
         }
         List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
         if (!silent.isEmpty()) {

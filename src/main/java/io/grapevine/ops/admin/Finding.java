@@ -17,6 +17,13 @@ public record Finding(String code, List<String> nodes, String problem, String ad
         this(check.code(), nodes, problem, advice);
     }
 
+    /** The advice for a member that is gone for good. One that {@code strong.voters} lists cannot be forgotten. */
+    public static String howToReplace(String member, List<String> namedVoters) {
+        return namedVoters.contains(member)
+                ? "start a new node named " + member
+                : "run 'grapevine forget " + member + "'";
+    }
+
     JsonObject toJson() {
         return new JsonObject().put("code", code).put("nodes", JsonLists.of(nodes)).put("problem", problem).put("advice", advice);
     }

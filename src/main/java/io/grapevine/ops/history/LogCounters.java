@@ -1,5 +1,6 @@
 package io.grapevine.ops.history;
 
+import io.grapevine.base.Watchdog;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts what a node's log of writes does. Thread-safe. Everything is 0 if the node has none. */
@@ -7,6 +8,7 @@ public final class LogCounters {
 
     final LongAdder records = new LongAdder();
     final LongAdder missing = new LongAdder();
+    final Watchdog watchdog = new Watchdog();
     volatile boolean failing;
 
     /** Records that were written and signed. */
@@ -19,8 +21,8 @@ public final class LogCounters {
         return missing.sum();
     }
 
-    /** Whether the log cannot be written at present. */
+    /** Whether the log cannot be written at present, because its disk fails or hangs. */
     public boolean isFailing() {
-        return failing;
+        return failing || watchdog.isStalled();
     }
 }

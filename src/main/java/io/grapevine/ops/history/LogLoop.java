@@ -1,6 +1,7 @@
 package io.grapevine.ops.history;
 
 import io.grapevine.base.Reason;
+import io.grapevine.base.Watchdog;
 import io.grapevine.driver.LogContext;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
@@ -132,11 +133,26 @@ final class LogLoop {
         return signed;
     }
 
+    /** See {@link WriteLog#checkProgress}. */
+    void checkProgress() {
+        if (isIdle || !counters.watchdog.onTick() || counters.failing) {
+            return;
+        }
+        String disk = "the disk of " + settings.directory();
+        if (counters.watchdog.isStalled()) {
+            report(NodeEvent.Level.ALARM, "log-failed", "the audit log cannot be written, because " + disk
+                    + " has not answered for " + Watchdog.STALL_SECONDS + " s");
+        } else {
+            report(NodeEvent.Level.INFO, "log-again", disk + " answers again");
+        }
+    }
+
     // ---- the thread
 
     private void run() {
         boolean last = false;
         while (!last) {
+            counters.watchdog.onProgress();
             last = ending;
             List<CompletableFuture<LogState>> asking = takeWaiting();
             long nanos = System.nanoTime();
@@ -226,6 +242,7 @@ final class LogLoop {
         LogWriter open = writer;
         if (open != null && !unsigned.isEmpty()) {
             state = open.sign();
+            counters.watchdog.onProgress();
             counters.records.add(unsigned.count());
             counters.missing.add(unsigned.missing());
             unsigned.clear();

@@ -1,6 +1,7 @@
 package io.grapevine.ops.history;
 
 import io.grapevine.base.Reason;
+import io.grapevine.base.Watchdog;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
 import io.grapevine.disk.FileIdentity;
@@ -82,6 +83,11 @@ public final class WriteLog {
         if (loop.end(CLOSE_MILLIS)) {
             lock.close();
         }
+    }
+
+    /** Reports a disk that hangs. To be called every {@link Watchdog#TICK_MILLIS}. */
+    public void checkProgress() {
+        loop.checkProgress();
     }
 
     public LogCounters counters() {
