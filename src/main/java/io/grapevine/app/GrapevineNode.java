@@ -289,7 +289,7 @@ public final class GrapevineNode {
         Future<Void> onGossipLoop = ((ContextInternal) gossip.context()).succeededFuture();
         return parts.inTurn(onGossipLoop, NodePart::handOver)
                 .eventually(ports::close)
-                .eventually(() -> waitUntil(this::isDrained, DRAIN_MILLIS))
+                .eventually(() -> waitUntil(() -> driver.call(Node::tryHandOver), DRAIN_MILLIS))
                 .eventually(() -> {
                     boolean told = hasPeers();
                     driver.run(Node::leave);
@@ -332,10 +332,6 @@ public final class GrapevineNode {
                     metrics.close();
                 })
                 .eventually(() -> ListeningSockets.released(vertx));
-    }
-
-    private boolean isDrained() {
-        return driver.call(Node::isDrained);
     }
 
     private Future<Void> waitUntil(BooleanSupplier done, long leftMillis) {

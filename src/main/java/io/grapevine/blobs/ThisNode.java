@@ -4,7 +4,6 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap.State;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -46,8 +45,8 @@ final class ThisNode implements MaintainedNode, ReadingNode {
 
     @Override
     public boolean isComplete() {
-        List<MemberRecord> members = driver.call((node, now) -> node.view(now)).members();
-        return members.stream().allMatch(member -> member.hasStopped() || member.state() == MemberState.ALIVE);
+        return driver.call((node, now) -> !node.roster().isAnyAbsent()
+                && node.members().living().stream().allMatch(member -> member.state() == MemberState.ALIVE));
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.grapevine.cache;
 
-import io.grapevine.base.Now;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
-import io.grapevine.node.Node;
 import io.grapevine.replication.CopyQuery;
+import io.grapevine.roster.RosterView;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -28,11 +28,13 @@ public final class AckWait {
         Dot dot = written.dot();
         return cache.driver().call((node, now) -> {
             boolean ended = written.removed() != null;
-            Set<String> region = acks == Acks.REGION_MAJORITY ? node.members().inRegion() : null;
-            int needed = region == null ? needed(node, now, acks) : acks.neededOf(region.size());
+            Quorum quorum = acks == Acks.LIVING
+                    ? Quorum.of(node.replication().queries().livingCount())
+                    : quorum(node.roster(), acks);
+            int needed = 1 + quorum.missing(Set.of());
             CopyQuery query = needed <= 1 || dot == null ? null
                     : acks == Acks.LIVING ? node.replication().queries().countLivingCopies(now, dot, ended, onReached)
-                    : node.replication().queries().countCopies(now, dot, ended, needed, region, onReached);
+                    : node.replication().queries().countCopies(now, dot, ended, quorum, onReached);
             if (query == null) {
                 onReached.run();
                 return new AckWait(() -> new AckResult(1, needed));
@@ -41,15 +43,14 @@ public final class AckWait {
         });
     }
 
-    private static int needed(Node node, Now now, Acks acks) {
-        if (acks == Acks.LIVING) {
-            return node.replication().queries().livingCount();
-        }
+    /** The members that a level other than {@link Acks#LIVING} asks for. */
+    public static Quorum quorum(RosterView roster, Acks acks) {
         if (acks == Acks.MAJORITY) {
-            return node.members().majority(now);
+            return roster.majority();
+        } else if (acks == Acks.REGION_MAJORITY) {
+            return roster.regionMajority();
         }
-        int ofMembers = acks.neededOf(node.members().count());
-        return acks == Acks.ALL ? Math.max(ofMembers, node.members().majority(now)) : ofMembers;
+        return acks == Acks.ALL ? roster.all() : Quorum.of(acks.neededOf(0));
     }
 
     private static AckResult end(ByteKeyCache cache, CopyQuery query) {

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * How many members have to hold a write before its caller goes on. The node that makes the write is one of them.
  *
- * <p>A majority is one of all members that have not left the cluster, whether they are alive or dead. For merged
- * keys, seeds that the node has not heard from since its start count towards it too.
+ * <p>Majorities count the members that have a seat in the cluster's roster, whether they are alive or dead.
  */
 public final class Acks {
 
@@ -19,7 +18,7 @@ public final class Acks {
      * with it, and a majority of another region need not know of it.
      */
     public static final Acks REGION_MAJORITY = new Acks(0, "region-majority");
-    /** All members that have not left, including dead ones. No write reaches this level while a member is dead. */
+    /** All living members, and the dead ones that still have a seat. A cluster keeps at least three seats. */
     public static final Acks ALL = new Acks(0, "all");
     /**
      * All live members. A member that dies during the wait no longer counts, and one that joins does. A partitioned node soon marks the others

@@ -421,6 +421,36 @@ public final class Membership {
         return mode == Mode.SILENT ? List.of() : table.live().stream().map(MemberRow::record).toList();
     }
 
+    /** This node and its {@link #peers}, sorted by name. */
+    public List<MemberRecord> living() {
+        List<MemberRecord> living = new ArrayList<>(peers());
+        living.add(self.record());
+        living.sort(BY_NAME);
+        return living;
+    }
+
+    public int peerCount() {
+        return mode == Mode.SILENT ? 0 : table.live().size();
+    }
+
+    /** So many random peers, or all if there are no more. */
+    public List<MemberRecord> choosePeers(int count) {
+        return peerCount() <= count
+                ? peers()
+                : table.chooseLive(random, count, any -> true).stream().map(MemberRow::record).toList();
+    }
+
+    /** Whether this node or a peer has this name. */
+    public boolean isLiving(String name) {
+        return name.equals(self.record().name()) || peerNamed(name) != null;
+    }
+
+    /** The record of the peer with this name, or null. */
+    public @Nullable MemberRecord peerNamed(String name) {
+        MemberRow member = mode == Mode.SILENT ? null : table.liveByName(name);
+        return member == null ? null : member.record();
+    }
+
     /** The record of a peer that is alive or suspect; null for any other origin. */
     public @Nullable MemberRecord peer(Origin origin) {
         MemberRow member = mode == Mode.SILENT ? null : table.get(origin);
@@ -562,11 +592,6 @@ public final class Membership {
         List<Address> unknown = parts.seeds.unanswered(now.nanos(), onThisMachine);
         members().forEach(member -> unknown.remove(member.gossip()));
         return unknown;
-    }
-
-    /** How many nodes the resolved seeds stand for. */
-    public int seedNodeCount() {
-        return parts.seeds.nodeCount();
     }
 
     /** Whether the seeds are known, and none of them is another node. */

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -306,12 +305,6 @@ final class Seeds {
             member = table.get(seed.answeredBy);
         }
         return member != null && member.isLive() ? member.origin() : null;
-    }
-
-    /** How many nodes the seeds stand for, including this one if it is among them. */
-    int nodeCount() {
-        long found = seeds.values().stream().map(this::nodeAt).filter(Objects::nonNull).distinct().count();
-        return (int) found + vacant().size();
     }
 
     /** The seeds {@linkplain #withoutMember without a member} that have neither answered nor been forgotten. */

@@ -7,17 +7,10 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.replication.MajorityRead;
-import io.grapevine.replication.MemberQueries;
-import io.grapevine.store.block.Key;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,15 +21,12 @@ public final class ClusterMembers {
     private final Membership membership;
     private final boolean awaitsAllSeeds;
     private final IntSupplier unresolvedSeedCount;
-    private final Majority majority;
 
-    ClusterMembers(OrMap map, Membership membership, NodeSettings settings, SeedProbes probes,
-            IntSupplier unresolvedSeedCount) {
+    ClusterMembers(OrMap map, Membership membership, NodeSettings settings, IntSupplier unresolvedSeedCount) {
         this.map = map;
         this.membership = membership;
         this.awaitsAllSeeds = settings.bootstrapExpect() == 0;
         this.unresolvedSeedCount = unresolvedSeedCount;
-        this.majority = new Majority(settings, membership, probes, unresolvedSeedCount);
     }
 
     /** This node's own record. */
@@ -56,10 +46,7 @@ public final class ClusterMembers {
 
     /** The members that are alive or suspect, by their names. This node is always one of them. */
     public List<MemberRecord> living() {
-        List<MemberRecord> living = new ArrayList<>(membership.peers());
-        living.add(membership.self());
-        living.sort(Comparator.comparing(MemberRecord::name).thenComparing(MemberRecord::origin));
-        return living;
+        return membership.living();
     }
 
     /** The members whose last runs were declared dead, by their names. */
@@ -109,43 +96,11 @@ public final class ClusterMembers {
     }
 
     /**
-     * How many members the cluster has, this one included. Those that have stopped gracefully do not count. Dead and
-     * disconnected ones do: if only the living counted, both halves of a cut cluster would find a majority.
-     * Runs of one node are one member.
+     * How many members this process has seen that have not stopped gracefully, itself included. The Raft group sizes
+     * itself by that. For majorities of merged keys, see {@link Node#roster}.
      */
     public int count() {
         return ClusterSize.of(membership.members(), map.self(), membership::isLaterRun);
-    }
-
-    /** How many nodes make a {@link Majority}. After a restart, that can exceed the number of known members. */
-    public int majority(Now now) {
-        return majority.of(now, count());
-    }
-
-    /** The names of the members, as {@link #count} counts them, that have the same region as this one. Those without a region are together. */
-    public Set<String> inRegion() {
-        String region = membership.self().region();
-        Set<String> names = new TreeSet<>();
-        for (MemberRecord member : ClusterSize.remaining(membership.members(), map.self(), membership::isLaterRun)) {
-            if (Objects.equals(member.region(), region)) {
-                names.add(member.name());
-            }
-        }
-        return names;
-    }
-
-    /**
-     * Begins a read that a majority of all members has to confirm: {@link MemberQueries#isConfirmed}. The caller has to
-     * pass it to {@link MemberQueries#end(MajorityRead)}.
-     */
-    public MajorityRead readFromMajority(Now now, Key key) {
-        return new MajorityRead(key.hash(), majority(now), null);
-    }
-
-    /** As {@link #readFromMajority}, for a majority of the members with the same region as this one. */
-    public MajorityRead readFromRegionMajority(Key key) {
-        Set<String> region = inRegion();
-        return new MajorityRead(key.hash(), region.size() / 2 + 1, region);
     }
 
     /** The names of all runs of nodes that are known, by the lower halves of their origins. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Counts the members of a cluster, of which a majority is taken. */
+/** Finds the last run of each member in a member table. */
 final class ClusterSize {
 
     /** Orders two ended runs of one member. */

@@ -16,7 +16,10 @@ import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.MessageKind;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.protocol.RosterMessage;
+import io.grapevine.replication.MemberQueries;
 import io.grapevine.replication.Replication;
+import io.grapevine.roster.RosterKeeper;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DatagramPacker {
 
-    private static final int MAX_REPLIES = 64;
+    private static final int MAX_REPLIES = 256;
 
     private final EnvelopeCodec codec;
     private final int maxDatagramBytes;
@@ -39,18 +42,20 @@ final class DatagramPacker {
     private final Membership membership;
     private final Replication replication;
     private final ClusterClock clock;
+    private final RosterKeeper roster;
     private final ArrayDeque<AddressedMessage<NodeMessage>> replies = new ArrayDeque<>();
     private final NodeCounters counters;
     private @Nullable AddressedMessage<? extends NodeMessage> postponed;
 
     DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication,
-            ClusterClock clock, NodeCounters counters) {
+            ClusterClock clock, RosterKeeper roster, NodeCounters counters) {
         this.codec = codec;
         this.maxDatagramBytes = maxDatagramBytes;
         this.map = map;
         this.membership = membership;
         this.replication = replication;
         this.clock = clock;
+        this.roster = roster;
         this.counters = counters;
     }
 
@@ -93,11 +98,15 @@ final class DatagramPacker {
             DatagramBuilder builder = codec.datagram(version, map.self(), map.hlc().at(now), maxDatagramBytes);
             boolean ofMembership = false;
             boolean probe = false;
+            boolean hasReport = open;
             AddressedMessage<? extends NodeMessage> next = first;
             while (next != null && next.to().equals(first.to())) {
                 if (!isKnown && isOpen(next.message()) != open) {
                     postponed = next;
                     break;
+                }
+                if (!hasReport && (next.message() instanceof Gossip || MemberQueries.isAnswer(next.message()))) {
+                    hasReport = add(builder, roster.report());
                 }
                 boolean empty = next.message() instanceof Updates updates && updates.records().isEmpty()
                         || open && MessageKind.of(next.message()).hasLength();
@@ -117,12 +126,17 @@ final class DatagramPacker {
                 }
                 ofMembership |= next.message() instanceof MembershipMessage;
                 probe |= next.message() instanceof Ping || next.message() instanceof Ack;
+                if (next.message() instanceof RosterMessage) {
+                    // A seat changes only after the nodes have compared their entries, so their digests go along.
+                    probe = membership.connected();
+                    hasReport = true;
+                }
                 next = next(now);
             }
             if (next != null && !next.to().equals(first.to())) {
                 postponed = next;
             }
-            if (probe) {
+            if (probe && (hasReport || add(builder, roster.report()))) {
                 add(builder, replication.gossip().message(now, membership.peerAt(first.to())));
             }
             if (ofMembership && !open) {

@@ -6,6 +6,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
+import io.grapevine.roster.RosterKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ public final class Lifecycle {
     private final Seams seams;
     private final Membership membership;
     private final Replication replication;
+    private final RosterKeeper roster;
     private final StartQuorum quorum;
     private final ColdStart coldStart = new ColdStart();
     private long lastRunNanos;
@@ -38,6 +40,7 @@ public final class Lifecycle {
         this.seams = parts.seams;
         this.membership = parts.membership;
         this.replication = parts.replication;
+        this.roster = parts.roster;
         this.quorum = quorum;
         this.lastRunNanos = now.nanos();
     }
@@ -192,6 +195,9 @@ public final class Lifecycle {
         }
         if (membership.awaitsAddressCheck()) {
             return new Readiness(false, "starting: no node has reached its advertised address " + membership.self().gossip() + " yet");
+        }
+        if (!roster.tryJoin(now)) {
+            return new Readiness(false, "starting: waiting for the roster of the other nodes");
         }
         quorum.onReady();
         return new Readiness(true, replication.readiness().readyReason());

@@ -18,7 +18,10 @@ import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
+import io.grapevine.protocol.RosterMessage;
+import io.grapevine.replication.MemberQueries;
 import io.grapevine.replication.Replication;
+import io.grapevine.roster.RosterKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +36,7 @@ final class MessageRouter {
     private final Membership membership;
     private final Replication replication;
     private final ClusterClock clock;
+    private final RosterKeeper roster;
     private final Seams seams;
     private final ReleaseCheck releases;
     private final NodeStreams streams;
@@ -50,6 +54,7 @@ final class MessageRouter {
         this.membership = parts.membership;
         this.replication = parts.replication;
         this.clock = parts.clock;
+        this.roster = parts.roster;
         this.seams = parts.seams;
         this.releases = parts.releases;
         this.streams = parts.streams;
@@ -96,6 +101,15 @@ final class MessageRouter {
         checkSender(now, envelope.sender());
         followClock(now, envelope, wallMillis);
         for (NodeMessage message : envelope.messages()) {
+            if (message instanceof RosterMessage ofRoster && !own) {
+                apply(message, () -> roster.onMessage(now, envelope.sender(), ofRoster));
+            }
+        }
+        for (NodeMessage message : envelope.messages()) {
+            if (MemberQueries.isAnswer(message) && !roster.view().hasMerged(envelope.sender())) {
+                // The sender may know of other seats. The query is repeated, and its roster arrives meanwhile.
+                continue;
+            }
             if (message instanceof ReplicationMessage ofReplication && !own && membership.connected()) {
                 apply(message, () -> {
                     if (message instanceof Gossip gossip) {
@@ -179,6 +193,9 @@ final class MessageRouter {
             apply(message, () -> {
                 if (message instanceof FullState state) {
                     streams.onFullState(now, stream, envelope, state);
+                } else if (message instanceof RosterMessage ofRoster) {
+                    roster.onMessage(now, envelope.sender(), ofRoster);
+                    streams.close(stream);
                 } else if (message instanceof PathMessage ofPath && ofPath.type() == PathMessage.Type.TUNNEL) {
                     tunnels.onAccepted(stream);
                 } else if (message instanceof ReplicationMessage ofReplication) {

@@ -11,19 +11,25 @@ import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.membership.SyncRequest;
+import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.protocol.RosterMessage;
 import io.grapevine.protocol.Session;
 import io.grapevine.protocol.SessionCodec;
+import io.grapevine.protocol.WireSizes;
 import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.PeerRecord;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationEvent;
+import io.grapevine.roster.Roster;
+import io.grapevine.roster.RosterKeeper;
+import io.grapevine.roster.RosterView;
 import io.grapevine.store.block.Key;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +57,7 @@ public final class Node {
     private final Seams seams;
     private final Membership membership;
     private final Replication replication;
+    private final RosterKeeper roster;
     private final NodeStreams streams;
     private final EventBuffer events;
     private final SeedProbes seedProbes;
@@ -85,12 +92,13 @@ public final class Node {
         seams = parts.seams;
         membership = parts.membership;
         replication = parts.replication;
+        roster = parts.roster;
         streams = parts.streams;
         events = parts.events;
         seedProbes = new SeedProbes(streams);
         lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), parts);
-        members = new ClusterMembers(map, membership, settings, seedProbes, () -> unresolvedSeedCount);
-        staleness = new StalenessCheck(parts, lifecycle, members);
+        members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
+        staleness = new StalenessCheck(parts, lifecycle);
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
         typedWrites = new TypedWrites(parts, writes);
@@ -165,6 +173,11 @@ public final class Node {
 
     public Replication replication() {
         return replication;
+    }
+
+    /** Who counts for a majority, and who may hold data while it is away. */
+    public RosterView roster() {
+        return roster.view();
     }
 
     /** The members as this node sees them. */
@@ -327,6 +340,24 @@ public final class Node {
         lifecycle.onRestoring();
     }
 
+    /**
+     * Makes the node keep its roster on disk. To be called before {@link #onRestored}.
+     *
+     * @param loaded the roster of the previous run; null if there is none
+     * @param saver begins to write a roster, and must not block. It is not called again before {@link #onRosterSaved}.
+     *     Null if saving takes no time, as in a simulation
+     */
+    public void restoreRoster(Now now, @Nullable Roster loaded, @Nullable Consumer<Roster> saver) {
+        roster.restore(loaded, saver);
+        afterInput(now);
+    }
+
+    /** The roster that the saver last got is on disk. */
+    public void onRosterSaved(Now now) {
+        roster.onSaved(now);
+        afterInput(now);
+    }
+
     /** Begins to merge a snapshot, as {@link SnapshotMerge#SnapshotMerge}. Several may follow each other. */
     public SnapshotMerge restore(long writtenWallMillis, long clock) {
         return new SnapshotMerge(map, writtenWallMillis, clock, memory.isOn() ? Long.MAX_VALUE : memory.maxBytes(), replication.writes()::shedExcess);
@@ -335,6 +366,7 @@ public final class Node {
     /** The snapshot is loaded as far as possible. The node starts to compare itself with the others. */
     public void onRestored(Now now) {
         lifecycle.onRestored(now);
+        roster.onSnapshotLoaded();
         replication.start(now);
         afterInput(now);
     }
@@ -359,9 +391,9 @@ public final class Node {
     /** As {@link Membership#forget}. What has expired here stays expired, even if that member has renewed it. */
     public void forgetMember(Now now, String name) {
         membership.forget(name);
+        roster.forget(name);
         staleness.onMembersChanged();
         afterInput(now);
-        replication.expiry().forget(name);
     }
 
     public void connect(Now now) {
@@ -377,7 +409,9 @@ public final class Node {
     /** Announces that this node leaves, and stops gossip. The node goes on as a cache of its own. */
     public void disconnect(Now now) {
         if (membership.connected()) {
+            List<MemberRecord> peers = membership.peers();
             membership.disconnect(now);
+            peers.forEach(peer -> roster.onPeerGone(now, peer));
             replication.disconnect(now);
             staleness.onMembersChanged();
             upkeep.onMemberLost(now);
@@ -403,7 +437,14 @@ public final class Node {
      * moment: this node may be the one that is cut off.
      */
     public boolean isDrained(Now now) {
-        return replication.isDrained(now) || members.count() == 1;
+        return replication.isDrained(now) || membership.peerCount() == 0 && roster().members().size() == 1;
+    }
+
+    /** Hands over this node's entries and then its vote. To be called until it is true, and before {@link #leave}. */
+    public boolean tryHandOver(Now now) {
+        boolean isDone = isDrained(now) && roster.tryStop(now);
+        afterInput(now);
+        return isDone;
     }
 
     /** Announces that this node leaves. */
@@ -413,6 +454,7 @@ public final class Node {
             events.add(EventMessages.notHandedOver(lost));
         }
         lifecycle.onLeaving();
+        roster.stop(now);
         membership.leave(now);
         afterInput(now);
     }
@@ -466,6 +508,8 @@ public final class Node {
             parts.releases.onReadiness();
             replication.gossip().onReadiness(now);
         }
+        roster.advance(now);
+        sendRosterMessages();
         for (SyncRequest sync = membership.pollSync(); sync != null; sync = membership.pollSync()) {
             streams.exchangeMembers(sync.address());
         }
@@ -475,14 +519,28 @@ public final class Node {
         }
     }
 
+    private void sendRosterMessages() {
+        for (AddressedMessage<RosterMessage> next = roster.pollOutgoing(); next != null; next = roster.pollOutgoing()) {
+            if (WireSizes.of(map.self(), next.message()) <= parts.payloadBytes) {
+                parts.outbound.reply(next.to(), next.message());
+            } else {
+                streams.sendRoster(next.to(), next.message());
+            }
+        }
+    }
+
     private void updatePeer(Now now, Origin origin) {
         MemberRecord peer = membership.peer(origin);
         if (peer == null) {
             MemberRecord gone = membership.member(origin);
-            replication.onPeerGone(origin, gone == null || !gone.can(MemberTraits.KEEPS_NOTHING));
+            replication.onPeerGone(origin);
+            if (gone != null) {
+                roster.onPeerGone(now, gone);
+            }
             upkeep.onMemberLost(now);
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));
+            roster.onPeer();
         }
         staleness.onMembersChanged();
     }
@@ -590,6 +648,6 @@ public final class Node {
      * @param key null if the request concerns all keys
      */
     public SessionCheck check(Now now, Session session, @Nullable Key key) {
-        return new SessionCheck(map, replication, members::count, session, key, now);
+        return new SessionCheck(map, replication, roster(), session, key, now);
     }
 }

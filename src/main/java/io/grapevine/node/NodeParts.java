@@ -14,6 +14,7 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.roster.RosterKeeper;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -27,6 +28,7 @@ final class NodeParts {
     final Membership membership;
     final ClusterClock clock;
     final Replication replication;
+    final RosterKeeper roster;
     final EndedValues endedValues;
     final Seams seams;
     final ReleaseCheck releases;
@@ -37,6 +39,8 @@ final class NodeParts {
     final DatagramTunnels tunnels;
     final PathProbes paths;
     final UnreadableMessages unreadable;
+    /** The most bytes of messages in a datagram. */
+    final int payloadBytes;
     final SaltCheck salt = new SaltCheck();
     final NodeCounters counters = new NodeCounters();
     final EventBuffer events = new EventBuffer();
@@ -55,7 +59,7 @@ final class NodeParts {
         frames = new FrameCodec(settings.cluster(), settings.keyring(), map);
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
-        int payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
+        payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
@@ -65,17 +69,15 @@ final class NodeParts {
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);
         replication.setRoundTrips(membership::roundTripNanos);
-        replication.expiry().setOlderPeers(peer -> {
-            MemberRecord member = membership.member(peer);
-            return member != null && member.startMillis() < membership.self().startMillis();
-        });
+        roster = new RosterKeeper(settings.roster(), membership, map, new RosterLink(this), now);
+        replication.expiry().setRosterCheck(roster.view()::isCurrent);
         replication.gossip().setMissesMember(replication.expiry()::isAnyAbsent);
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
-                counters);
+                roster, counters);
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

@@ -5,6 +5,7 @@ import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Keyring;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.EvictionMode;
+import io.grapevine.roster.RosterSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -40,7 +41,8 @@ public record NodeSettings(
         List<String> voters,
         long capabilities,
         EvictionMode eviction,
-        int bootstrapExpect) {
+        int bootstrapExpect,
+        RosterSettings roster) {
 
     public NodeSettings {
         voters = voters.stream().sorted().toList();
@@ -71,7 +73,7 @@ public record NodeSettings(
             long maxBytes) {
         this(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
                 probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, List.of(), MemberTraits.OF_EACH_NODE,
-                EvictionMode.ALL_KEYS, 0);
+                EvictionMode.ALL_KEYS, 0, RosterSettings.DEFAULT);
     }
 
     /** Settings of a node with one secret, without labels and atomic keys. */
@@ -131,9 +133,17 @@ public record NodeSettings(
         return with(voters, capabilities, eviction, count);
     }
 
+    /** The same settings with another {@link #roster}. */
+    public NodeSettings withRoster(RosterSettings other) {
+        return new NodeSettings(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout,
+                probeIntervalNanos, probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes,
+                maxBytes, voters, capabilities, eviction, bootstrapExpect, other);
+    }
+
     private NodeSettings with(List<String> otherVoters, long bits, EvictionMode mode, int expect) {
         return new NodeSettings(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, bits, mode, expect);
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, bits, mode, expect,
+                roster);
     }
 
     private static void check(boolean holds, String name, long value) {

@@ -13,6 +13,7 @@ import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
+import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.StreamOutput;
 import java.util.ArrayDeque;
@@ -31,6 +32,9 @@ final class NodeStreams {
 
     /** More than there are connections. */
     private static final int MAX_FAR = 1_024;
+
+    /** Further rosters are dropped, and their receivers ask again. */
+    private static final int MAX_ROSTERS = 8;
 
     /** An exchange of member lists that this node has started. */
     private static final class MemberExchange {
@@ -51,6 +55,9 @@ final class NodeStreams {
     private final Map<Long, MemberExchange> exchanges = new LinkedHashMap<>();
     /** Streams to members of other regions, which read compressed frames. A frame may come after the end of its stream, so their number is limited. */
     private final Set<Long> far = Collections.newSetFromMap(new LruMap<>(MAX_FAR));
+    /** The rosters whose streams are connecting. */
+    private final Map<Long, RosterMessage> rosters = new LinkedHashMap<>();
+
     private long lastNumber = -1;
 
     NodeStreams(EnvelopeCodec codec, FrameCodec frames, OrMap map, Membership membership, NodeCounters counters) {
@@ -112,6 +119,13 @@ final class NodeStreams {
         }
     }
 
+    /** Sends a roster that exceeds a datagram. The receiver closes the stream. */
+    void sendRoster(Address to, RosterMessage state) {
+        if (rosters.size() < MAX_ROSTERS) {
+            rosters.put(open(to), state);
+        }
+    }
+
     /** Exchanges lists of members with the node at this address. */
     void exchangeMembers(Address with) {
         exchanges.put(open(with), new MemberExchange(with));
@@ -141,6 +155,11 @@ final class NodeStreams {
 
     /** Returns false if the stream does not exchange members. */
     boolean onWritable(long stream) {
+        RosterMessage roster = rosters.remove(stream);
+        if (roster != null) {
+            send(stream, roster);
+            return true;
+        }
         MemberExchange exchange = exchanges.get(stream);
         if (exchange != null && !exchange.told) {
             exchange.told = true;
@@ -152,7 +171,7 @@ final class NodeStreams {
     /** Returns false if the stream did not exchange members. */
     boolean onClosed(long stream) {
         far.remove(stream);
-        return exchanges.remove(stream) != null;
+        return exchanges.remove(stream) != null || rosters.remove(stream) != null;
     }
 
     /** The next command, also of replication; null if there is none. */

@@ -61,12 +61,6 @@ final class SeedProbes {
         return occupied;
     }
 
-    /** Whether the last probe has found that nothing runs at this seed. */
-    boolean wasRefused(Address seed) {
-        Probe probe = bySeed.get(seed);
-        return probe != null && probe.wasRefused;
-    }
-
     /** Returns false if the stream is no probe. */
     boolean onWritable(long stream) {
         Probe probe = end(stream);

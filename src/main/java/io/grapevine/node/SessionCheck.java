@@ -10,12 +10,12 @@ import io.grapevine.protocol.Session;
 import io.grapevine.replication.CopyQuery;
 import io.grapevine.replication.MemberQueries;
 import io.grapevine.replication.Replication;
+import io.grapevine.roster.RosterView;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public final class SessionCheck {
     private final OrMap map;
     private final Replication replication;
     private final MemberQueries queries;
-    private final IntSupplier memberCount;
+    private final RosterView roster;
     private final Session session;
     private final List<SeenKey> asked;
     private final long begunNanos;
@@ -50,11 +50,11 @@ public final class SessionCheck {
     private long everywhereMillis;
 
     /** @param key the only key of the request; null if it concerns all keys */
-    SessionCheck(OrMap map, Replication replication, IntSupplier memberCount, Session session, @Nullable Key key, Now now) {
+    SessionCheck(OrMap map, Replication replication, RosterView roster, Session session, @Nullable Key key, Now now) {
         this.map = map;
         this.replication = replication;
         this.queries = replication.queries();
-        this.memberCount = memberCount;
+        this.roster = roster;
         this.session = session;
         this.begunNanos = now.nanos();
         this.asked = key == null ? session.keys() : session.allOf(key.hash());
@@ -78,12 +78,12 @@ public final class SessionCheck {
     }
 
     private long everywhereMillis() {
-        long millis = queries.everywhereMillis(memberCount.getAsInt());
+        long millis = queries.everywhereMillis();
         return millis == 0 || isAnyAbsent() ? 0 : millis;
     }
 
     private boolean isAnyAbsent() {
-        return replication.expiry().isAnyAbsent() || queries.isAnyMissedByPeer();
+        return roster.isAnyAbsent() || !roster.isCurrent();
     }
 
     private boolean isFresh(Now now, SeenKey seen) {
@@ -124,11 +124,11 @@ public final class SessionCheck {
      */
     private boolean isGoneEverywhere(Now now, Dot dot) {
         fetchLater(now, dot);
-        if (!fetched || isAnyAbsent() || queries.livingCount() != memberCount.getAsInt()) {
+        if (!fetched || isAnyAbsent()) {
             return false;
         }
         CopyQuery search = searches.computeIfAbsent(
-                dot, missing -> queries.countCopies(now, missing, false, memberCount.getAsInt() + 1, () -> {}));
+                dot, missing -> queries.countCopies(now, missing, false, queries.livingCount() + 1, () -> {}));
         return search != null && search.count() == 1 && queries.isAnswered(search);
     }
 
@@ -136,7 +136,7 @@ public final class SessionCheck {
     private boolean hasSurvived(Now now, Dot dot) {
         CopyQuery doubt = doubts.get(dot);
         if (doubt == null) {
-            doubt = queries.countCopies(now, dot, true, memberCount.getAsInt() + 1, () -> {});
+            doubt = queries.countCopies(now, dot, true, queries.livingCount() + 1, () -> {});
             if (doubt == null) {
                 return false;
             }

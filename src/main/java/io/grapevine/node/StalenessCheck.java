@@ -2,18 +2,19 @@ package io.grapevine.node;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.replication.PeerContact;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.Resync;
+import io.grapevine.roster.Roster;
+import io.grapevine.roster.RosterView;
 
 /**
  * Decides a node's {@link Staleness}. It sends nothing, and changes nothing that other nodes can see.
  *
- * <p>A node is isolated if it is in {@linkplain PeerContact contact} with no majority of the members, or if no peer at
+ * <p>A node is isolated if it is in {@linkplain PeerContact contact} with no majority of the roster, or if no peer at
  * all has sent it anything while a probe timed out. The second rule finds a cut within 1.5 s by default, also if the
  * node does not write. Afterwards, and after a pause, the node is stale until its {@link Resync} is complete.
  *
@@ -31,7 +32,7 @@ public final class StalenessCheck {
     private final PeerContact contact;
     private final Resync resync;
     private final Lifecycle lifecycle;
-    private final ClusterMembers members;
+    private final RosterView roster;
 
     /** When the peers count as silent, unless one is heard before. */
     private long silentNanos = Deadlines.NEVER;
@@ -39,17 +40,19 @@ public final class StalenessCheck {
     private long recountNanos;
     private boolean haveMembersChanged = true;
     private int countedGiveUps;
+    private Roster countedRoster;
     private boolean lacksMajority;
     private boolean hasGivenUpOnAll;
     private boolean isReady;
 
-    StalenessCheck(NodeParts parts, Lifecycle lifecycle, ClusterMembers members) {
+    StalenessCheck(NodeParts parts, Lifecycle lifecycle) {
         this.membership = parts.membership;
         this.replication = parts.replication;
         this.contact = replication.contact();
         this.resync = replication.resync();
         this.lifecycle = lifecycle;
-        this.members = members;
+        this.roster = parts.roster.view();
+        this.countedRoster = roster.current();
     }
 
     /** A datagram of another member has arrived. To be called before its messages are handled. */
@@ -72,6 +75,7 @@ public final class StalenessCheck {
 
     /** To be called several times a second, so that no isolation goes unnoticed. Most calls take constant time. */
     public Staleness judge(Now now) {
+        haveMembersChanged |= !countedRoster.equals(roster.current());
         if (haveMembersChanged || giveUpCount() != countedGiveUps || now.nanos() - recountNanos >= 0) {
             recount(now);
         }
@@ -90,10 +94,10 @@ public final class StalenessCheck {
         haveMembersChanged = false;
         countedGiveUps = giveUpCount();
         recountNanos = now.nanos() + RECOUNT_NANOS;
-        int reached = 1 + contact.reachedCount(now, this::isSuspect);
-        // The number of records is an upper bound that needs no sorting.
-        lacksMajority = 2 * reached <= 1 + membership.recordCount() && 2 * reached <= members.count();
-        if (lacksMajority) {
+        countedRoster = roster.current();
+        lacksMajority = !roster.isMajority(name -> isReached(now, name));
+        // A starting node compares itself with its peers anyway.
+        if (lacksMajority && lifecycle.wasReady()) {
             resync.require();
         } else {
             resync.judge();
@@ -102,9 +106,12 @@ public final class StalenessCheck {
         isReady = lifecycle.readiness(now).ready();
     }
 
-    private boolean isSuspect(Origin origin) {
-        MemberRecord peer = membership.peer(origin);
-        return peer == null || peer.state() == MemberState.SUSPECT;
+    /** A peer with an unknown roster cannot give this node a majority. But it keeps one, or the mark would flicker. */
+    private boolean isReached(Now now, String name) {
+        MemberRecord peer = membership.peerNamed(name);
+        return peer != null
+                && contact.isReached(now, peer.origin(), peer.state() == MemberState.SUSPECT)
+                && (!lacksMajority || roster.hasMerged(peer.origin()));
     }
 
     /** When the node turns stale, unless it hears from a peer before; {@code NEVER} if it has no peer. */

@@ -27,6 +27,8 @@ final class StartQuorum {
     private final long joinTimeoutNanos;
     /** 0: more than are missing. */
     private final int expected;
+    /** Whether there should be other nodes, even if the seeds list none: DNS may not know them yet. */
+    private final boolean expectsPeers;
     private long startedNanos;
     private boolean over;
     private boolean missed;
@@ -43,6 +45,7 @@ final class StartQuorum {
         this.probes = probes;
         this.joinTimeoutNanos = settings.joinTimeoutNanos();
         this.expected = settings.bootstrapExpect();
+        this.expectsPeers = settings.roster().expectsPeers();
         this.startedNanos = now.nanos();
         this.enoughNanos = now.nanos();
     }
@@ -89,7 +92,8 @@ final class StartQuorum {
                 missed = false;
                 enoughNanos = now.nanos();
             }
-            return missingCount > 0 && now.nanos() - enoughNanos < joinTimeoutNanos ? WAITS : null;
+            boolean isAnyMissing = missingCount > 0 || expectsPeers && peers.isEmpty();
+            return isAnyMissing && now.nanos() - enoughNanos < joinTimeoutNanos ? WAITS : null;
         }
         missed = true;
         if (text.isEmpty() || here != hereCount || unresolved != unresolvedCount || !silent.equals(missing)) {

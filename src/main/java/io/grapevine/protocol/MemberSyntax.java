@@ -1,7 +1,7 @@
 package io.grapevine.protocol;
 
 /** Checks names and HTTP addresses of members. The same rules hold for the config and for messages from peers. */
-final class MemberSyntax {
+public final class MemberSyntax {
 
     private static final int MAX_HOST_BYTES = 253;
     private static final int MAX_PORT_DIGITS = 5;
@@ -10,7 +10,7 @@ final class MemberSyntax {
     private MemberSyntax() {}
 
     /** 1 to 128 of the characters A-Z a-z 0-9 . _ -, starting with a letter or digit. */
-    static boolean isName(String name) {
+    public static boolean isName(String name) {
         return !name.isEmpty() && name.length() <= MemberRecord.MAX_NAME_BYTES && isAlphanumeric(name.charAt(0))
                 && isWord(name, 0, name.length());
     }

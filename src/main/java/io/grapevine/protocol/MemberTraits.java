@@ -53,8 +53,12 @@ public record MemberTraits(long capabilities, List<String> labels) {
             2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 58 | 1L << 59 | 1L << 62;
     /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
     public static final long DISCONNECTED = 1L << 45;
+    /** The member gossips a roster. */
+    public static final long ROSTER = 1L << 46;
+    /** The member's name was generated, so its next run will have another one. */
+    public static final long GENERATED_NAME = 1L << 47;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -75,6 +75,7 @@ final class MessageCodec {
             case STREAM_END -> out.count(((StreamEnd) message).entries());
             case STREAM_REFUSED -> out.text(((StreamRefused) message).reason());
             case KEY_STATE -> KeyStateCodec.write(out, (KeyState) message);
+            case ROSTER -> ((RosterMessage) message).write(out);
             case PATH -> ((PathMessage) message).write(out);
         }
     }
@@ -119,6 +120,7 @@ final class MessageCodec {
             case STREAM_END -> new StreamEnd(in.count());
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_STATE -> KeyStateCodec.read(in);
+            case ROSTER -> RosterMessage.read(in);
             case PATH -> PathMessage.read(in);
         };
     }

@@ -42,6 +42,7 @@ public enum MessageKind {
 
     KEY_STATE(64, ReplicationMessage.KeyState.class),
     // 65 is reserved: builds up to 3aaaa3df sent it as ATOMIC.
+    ROSTER(66, RosterMessage.class),
     PATH(80, PathMessage.class);
 
     /**

@@ -45,6 +45,7 @@ final class CopyQueries {
     /** Where the next round begins. */
     private int turn;
     private long askedNanos;
+    private long recheckedNanos;
     private long pauseNanos = SHORTEST_PAUSE_NANOS;
     private long nextNanos = Deadlines.NEVER;
 
@@ -93,7 +94,7 @@ final class CopyQueries {
     /** The next question, or null. To be called when there is nothing else to send. */
     @Nullable AddressedMessage<ReplicationMessage> poll(Now now) {
         if (questions.isEmpty() && Deadlines.isDue(now.nanos(), nextNanos)) {
-            ask();
+            ask(now);
             askedNanos = now.nanos();
             nextNanos = now.nanos() + pauseNanos;
             pauseNanos = Math.min(LONGEST_PAUSE_NANOS, 2 * pauseNanos);
@@ -106,9 +107,14 @@ final class CopyQueries {
         return nextNanos;
     }
 
-    private void ask() {
+    private void ask(Now now) {
+        boolean isRecheckDue = Math.abs(now.nanos() - recheckedNanos) >= LONGEST_PAUSE_NANOS;
+        recheckedNanos = isRecheckDue ? now.nanos() : recheckedNanos;
         int most = 0;
         for (CopyQuery query : waiting) {
+            if (isRecheckDue) {
+                query.checkQuorum();
+            }
             most = Math.max(most, query.missing());
         }
         Collection<PeerState> members = asked(LEAST_ASKED + 2 * most);
@@ -140,6 +146,9 @@ final class CopyQueries {
     /** Some members, and all those that a query names. */
     private Collection<PeerState> asked(int count) {
         Set<PeerState> members = new LinkedHashSet<>(peerTable.chooseRandom(count));
+        if (members.size() == peerTable.size()) {
+            return members;
+        }
         Set<String> named = new TreeSet<>();
         for (CopyQuery query : waiting) {
             Set<String> among = query.among();
@@ -147,7 +156,7 @@ final class CopyQueries {
                 named.addAll(among);
             }
         }
-        if (!named.isEmpty() && members.size() < peerTable.size()) {
+        if (!named.isEmpty()) {
             members.addAll(peerTable.named(named));
         }
         return members;

@@ -1,11 +1,10 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,37 +21,39 @@ public final class CopyQuery {
 
     private final Dot dot;
     private final boolean ended;
-    private final int needed;
-    /** The other members, if all that live have to hold the write; null if {@link #needed} says how many. */
+    private final Quorum quorum;
+    /** The other members, if all that live have to hold the write; null if the quorum decides. */
     private final @Nullable PeerTable living;
     /** The names of the only members that count; null if all do. */
-    private final @Nullable Set<String> among;
+    private @Nullable Set<String> among;
+    /** As {@link Quorum#missing}. It stays 0 once the quorum was reached. */
+    private int missing;
     private final Runnable onReached;
     /** How many living members there were when all of them held the write; 0 before that. */
     private int heldByLiving;
     /** A member that lacked the write when this query last looked, so that it need not look at all of them for each answer. */
     private @Nullable PeerSummary lacking;
     /** By name, because a member that restarts has another origin. */
-    private final Map<String, OrMap.State> answers = new TreeMap<>();
+    private final Set<String> holders = new TreeSet<>();
     private final Set<Origin> answered = new TreeSet<>();
 
-    /** @param among the names of the only members that count; null if all do */
-    CopyQuery(Dot dot, boolean ended, int needed, @Nullable Set<String> among, Runnable onReached) {
-        this(dot, ended, needed, null, among, onReached);
+    CopyQuery(Dot dot, boolean ended, Quorum quorum, Runnable onReached) {
+        this(dot, ended, quorum, null, onReached);
     }
 
-    private CopyQuery(Dot dot, boolean ended, int needed, @Nullable PeerTable living, @Nullable Set<String> among, Runnable onReached) {
+    private CopyQuery(Dot dot, boolean ended, Quorum quorum, @Nullable PeerTable living, Runnable onReached) {
         this.dot = dot;
         this.ended = ended;
-        this.needed = needed;
+        this.quorum = quorum;
         this.living = living;
-        this.among = among;
+        this.among = quorum.among();
+        this.missing = quorum.missing(holders);
         this.onReached = onReached;
     }
 
     /** A query for all members that are alive or suspect. Those that die meanwhile do not count, and those that join do. */
     static CopyQuery ofLiving(Dot dot, boolean ended, PeerTable living, Runnable onReached) {
-        return new CopyQuery(dot, ended, 0, living, null, onReached);
+        return new CopyQuery(dot, ended, Quorum.of(1), living, onReached);
     }
 
     Dot dot() {
@@ -72,13 +73,25 @@ public final class CopyQuery {
         if (!counts(member.name())) {
             return;
         }
-        boolean reached = isReached();
-        answers.put(member.name(), state);
         answered.add(member.origin());
-        if (living != null) {
-            checkLiving();
-        } else if (!reached && isReached()) {
-            onReached.run();
+        if (holds(state)) {
+            holders.add(member.name());
+        } else {
+            holders.remove(member.name());
+        }
+        checkLiving();
+        checkQuorum();
+    }
+
+    /** Asks the quorum again, which may have changed with the roster. */
+    void checkQuorum() {
+        if (missing > 0) {
+            missing = quorum.missing(holders);
+            if (missing == 0) {
+                onReached.run();
+            } else {
+                among = quorum.among();
+            }
         }
     }
 
@@ -101,7 +114,7 @@ public final class CopyQuery {
 
     /** Whether this run of a member counts, and is not known to hold the write. */
     boolean lacks(Origin run, String member) {
-        return counts(member) && (!answered.contains(run) || !holds(answers.getOrDefault(member, OrMap.State.UNKNOWN)));
+        return counts(member) && (!answered.contains(run) || !holders.contains(member));
     }
 
     private boolean holds(OrMap.State state) {
@@ -110,14 +123,14 @@ public final class CopyQuery {
 
     /** How many members have to hold the write, this node included. */
     public int needed() {
-        return living == null ? needed : heldByLiving > 0 ? heldByLiving : 1 + living.size();
+        return living == null ? count() + missing : heldByLiving > 0 ? heldByLiving : 1 + living.size();
     }
 
     /** How many members hold the write, this node included. */
     public int count() {
         return living != null
                 ? needed() - (heldByLiving > 0 ? 0 : (int) lackingPeers(living).count())
-                : 1 + (int) answers.values().stream().filter(this::holds).count();
+                : 1 + holders.size();
     }
 
     boolean hasAnswered(Origin member) {
@@ -126,7 +139,7 @@ public final class CopyQuery {
 
     /** How many members are still needed, or could be; 0 or less if there are enough. */
     int missing() {
-        return living == null ? needed - count() : heldByLiving > 0 ? 0 : living.size();
+        return living == null ? missing : heldByLiving > 0 ? 0 : living.size();
     }
 
     public boolean isReached() {

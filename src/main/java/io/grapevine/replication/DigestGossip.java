@@ -86,6 +86,7 @@ public final class DigestGossip {
         catchUp.onGossip(now, peerState, gossip);
         if (gossip.digest() == map.digest()) {
             peerState.differs = false;
+            peerState.comparedNanos = now.nanos();
             activePeers.onEqual(now, peerState);
             onExchangeDone(peerState, peerState.isReady());
         } else if (!regions.isCompared(peerState) && !readiness.needsExchange() && !catchUp.isAhead(peerState)) {

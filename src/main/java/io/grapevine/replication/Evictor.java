@@ -108,6 +108,7 @@ final class Evictor {
      */
     private final ArrayDeque<Dots> stale = new ArrayDeque<>();
     private boolean full;
+    private boolean isInMinority;
     /** What this node has written since the limits were last enforced. */
     private long writtenBytes;
     private boolean roundOpen;
@@ -170,6 +171,10 @@ final class Evictor {
         roundOpen = false;
     }
 
+    void setInMinority(boolean lacksMajority) {
+        isInMinority = lacksMajority;
+    }
+
     /** This node has written an entry. */
     void onOwnWrite(Entry entry) {
         writtenBytes += entry.weightBytes();
@@ -195,7 +200,7 @@ final class Evictor {
         if (map.counts().liveBytes() <= settings.maxBytes() && stale.isEmpty() && !isOver) {
             nextNanos = Deadlines.NEVER;
         } else {
-            boolean more = full || peerTable.size() == 0 || shareLeftBytes > 0;
+            boolean more = full || isInMinority || peerTable.size() == 0 || shareLeftBytes > 0;
             nextNanos = now.nanos() + (more ? SLICE_NANOS : ROUND_NANOS);
         }
     }
@@ -244,7 +249,7 @@ final class Evictor {
 
     private void makeRoom(Now now, boolean connected, boolean ready) {
         long bytes = chargedBytes();
-        boolean alone = !connected || peerTable.size() == 0;
+        boolean alone = !connected || peerTable.size() == 0 || ready && isInMinority;
         if (full && (alone || stale.isEmpty() && bytes <= settings.maxBytes() && neededBytes() <= settings.maxBytes())) {
             full = false;
             stale.clear();

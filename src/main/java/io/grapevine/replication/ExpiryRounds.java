@@ -10,14 +10,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * Confirms that what has expired on this node was not renewed on another ("Expiry" in the package crdt).
  *
  * <p>A round is one exchange with each peer, started after the round began. An exchange fetches every entry that is unknown
  * here, so no peer has a dot that stays {@linkplain LapsedDots lapsed} throughout. Such a dot dies, unless an
- * {@linkplain AbsentReplicas absent replica} may have it. A silent peer delays the round until it answers or counts as absent:
+ * {@linkplain ExpiryHorizon absent replica} may have it. A silent peer delays the round until it answers or counts as absent:
  * no timeout confirms an expiry. Rounds run only while something waits for one, and use the exchanges that run anyway.
  *
  * <p>A round also releases the {@linkplain RetainedVersions retained entries} that no peer has lacked, and that no absent replica may need.
@@ -31,6 +31,9 @@ public final class ExpiryRounds {
     /** Under heavy writes, exchanges break off after they have fetched. That is enough once this many have. */
     private static final int MAX_BROKEN_OFF = 3;
 
+    /** The most absent members that an error message names. */
+    private static final int MAX_REPORTED_NAMES = 5;
+
     private enum Step {
         IDLE,
         EXCHANGE,
@@ -38,12 +41,13 @@ public final class ExpiryRounds {
     }
 
     private final ReplicationSettings settings;
+    private final OrMap map;
     private final LapsedDots lapsed;
     private final RetainedVersions retained;
     private final PeerTable peers;
     private final AntiEntropy antiEntropy;
     private final WorkBudget budget;
-    private final AbsentReplicas absent;
+    private final ExpiryHorizon absent;
     private final Set<Origin> pending = new LinkedHashSet<>();
     private Step step = Step.IDLE;
     private long begunNanos;
@@ -51,26 +55,30 @@ public final class ExpiryRounds {
     /** The number of the last exchange that started before the round. */
     private int earlierExchange;
     private boolean isRequested;
+    private boolean hasHadPeer;
+    private volatile List<String> absentNames = List.of();
+    private BooleanSupplier isRosterCurrent = () -> true;
     /** When the last complete round began. */
     private long confirmedNanos = Deadlines.NEVER;
     private long horizonTimestamp = Long.MAX_VALUE;
 
     ExpiryRounds(ReplicationSettings settings, OrMap map, PeerTable peers, AntiEntropy antiEntropy, WorkBudget budget, Now now) {
         this.settings = settings;
+        this.map = map;
         this.peers = peers;
         this.antiEntropy = antiEntropy;
         this.budget = budget;
         lapsed = map.lapsed();
         retained = map.expiry().retained();
-        absent = new AbsentReplicas(map, peers);
+        absent = new ExpiryHorizon(map, peers);
         begunNanos = now.nanos();
         setMemoryLimit(settings.maxBytes(), settings.eviction());
         antiEntropy.setFetchedListener(this::onFetched);
     }
 
-    /** Sets which peers have started before this node. */
-    public void setOlderPeers(Predicate<Origin> older) {
-        absent.setOlderPeers(older);
+    /** Sets what tells whether this node knows of all absences that its peers know of. Rounds wait for that. */
+    public void setRosterCheck(BooleanSupplier isCurrent) {
+        isRosterCurrent = isCurrent;
     }
 
     void setMemoryLimit(long maxBytes, EvictionMode mode) {
@@ -106,33 +114,35 @@ public final class ExpiryRounds {
 
     /** Whether no other replica has this node's values, so that an expiry needs no confirmation. */
     public boolean isOnlyReplica() {
-        return peers.size() == 0 && (absent.isEmpty() || absent.hasSharedNothing());
+        return peers.size() == 0 && (!absent.isAnyAbsent() || hasSharedNothing());
     }
 
-    /** Whether a replica may exist that is no peer. A node that has started since its loss knows it only as a seed. */
+    /** Whether this run has written all its entries itself, and never had a peer to give them to. */
+    private boolean hasSharedNothing() {
+        return !hasHadPeer && map.dots().origins().stream().allMatch(map.self()::equals);
+    }
+
+    /** Whether the roster has an absent member. Takes constant time. */
     public boolean isAnyAbsent() {
-        return !absent.isEmpty();
-    }
-
-    /** Whether expiries wait for this member, which membership may have dropped long ago. */
-    public boolean isAbsent(String name) {
-        return absent.contains(name);
+        return absent.isAnyAbsent();
     }
 
     /** The first few members for which expiries wait. Thread-safe. */
     public List<String> absentNames() {
-        return absent.firstNames();
+        return absentNames;
     }
 
     // ---- inputs
 
-    /** An operator has said that this member is gone for good, so no expiry waits for it any more. */
-    public void forget(String name) {
-        absent.forget(name);
+    /** Takes the absent members and their horizon from the roster. */
+    public void setAbsent(List<String> names, long horizon) {
+        absentNames = names.stream().limit(MAX_REPORTED_NAMES).toList();
+        absent.set(horizon);
     }
 
     void onJoined(PeerRecord peer) {
-        absent.onJoined(peer.name());
+        hasHadPeer = true;
+        absent.onMembersChanged();
         lapsed.setEnabled(true);
         if (step != Step.IDLE) {
             pending.add(peer.origin());
@@ -140,9 +150,8 @@ public final class ExpiryRounds {
         }
     }
 
-    /** @param mayReturn false if the member has stopped and kept no entries */
-    void onGone(PeerRecord peer, boolean mayReturn) {
-        absent.onGone(peer.name(), mayReturn);
+    void onGone(PeerRecord peer) {
+        absent.onMembersChanged();
         pending.remove(peer.origin());
         if (step != Step.IDLE) {
             step = Step.EXCHANGE;
@@ -150,9 +159,8 @@ public final class ExpiryRounds {
     }
 
     /** @param mayExchange false while this node is full, or streams all entries from a peer */
-    void onTick(Now now, boolean isStarting, boolean seedsAnswered, boolean mayExchange) {
-        absent.onTick(isStarting, seedsAnswered);
-        lapsed.setEnabled(peers.size() > 0 || !absent.isEmpty());
+    void onTick(Now now, boolean mayExchange) {
+        lapsed.setEnabled(peers.size() > 0 || absent.isAnyAbsent());
         if (step == Step.IDLE && isRoundDue(now)) {
             begin(now);
         }
@@ -162,8 +170,8 @@ public final class ExpiryRounds {
     }
 
     void onWakeup(Now now, int membersHash) {
-        if (step != Step.IDLE && pending.isEmpty()) {
-            complete(now, membersHash);
+        if (step != Step.IDLE && pending.isEmpty() && (step == Step.SETTLE || isHorizonKnown(membersHash))) {
+            complete();
         }
         if (step == Step.SETTLE) {
             int limit = budget.left(now);
@@ -211,16 +219,28 @@ public final class ExpiryRounds {
     }
 
     private void onFetched(PeerState peer, DigestExchange exchange) {
-        if (exchange.number() - earlierExchange > 0 && (exchange.step() == DigestExchange.Step.DONE || peer.brokenOffCount >= MAX_BROKEN_OFF)) {
-            pending.remove(peer.origin);
+        if (exchange.step() == DigestExchange.Step.DONE || peer.brokenOffCount >= MAX_BROKEN_OFF) {
+            boolean isFirst = peer.comparedNanos == Deadlines.NEVER;
+            peer.comparedNanos = isFirst ? peer.exchangedNanos : Deadlines.later(peer.comparedNanos, peer.exchangedNanos);
+            if (exchange.number() - earlierExchange > 0) {
+                pending.remove(peer.origin);
+            }
         }
     }
 
-    private void complete(Now now, int membersHash) {
+    /** A peer that has not lost an absent member yet may still send it writes, and will raise its horizon. */
+    private boolean isHorizonKnown(int membersHash) {
         // In a large cluster, the last gossip of most peers is old.
-        absent.onRoundComplete(now, !settings.direct(peers.size() + 1) || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
+        return isRosterCurrent.getAsBoolean()
+                && (!absent.isAnyAbsent()
+                        || !settings.direct(peers.size() + 1)
+                        || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
+    }
+
+    private void complete() {
+        absent.onRoundComplete();
         confirmedNanos = begunNanos;
-        horizonTimestamp = absent.horizonTimestamp();
+        horizonTimestamp = absent.timestamp();
         step = Step.SETTLE;
     }
 }

@@ -2,6 +2,7 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
 import java.util.ArrayList;
@@ -45,7 +46,8 @@ final class FetchedEntries {
             return;
         }
         FetchQuery next = new FetchQuery(peer, change);
-        CopyQuery query = new CopyQuery(entry, false, 2, Collections.singleton(peerState.peer().name()), () -> next.isDone = true);
+        Quorum receiver = Quorum.of(2, Collections.singleton(peerState.peer().name()));
+        CopyQuery query = new CopyQuery(entry, false, receiver, () -> next.isDone = true);
         if (queries.begin(now, query)) {
             next.query = query;
             asked.add(next);

@@ -1,6 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Origin;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import java.util.Map;
@@ -17,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class MajorityRead {
 
     final long keyHash;
-    /** How many members have to agree, this node included. */
-    final int needed;
-    /** The names of the only members that count; null if all do. */
-    final @Nullable Set<String> among;
+    final Quorum quorum;
     /** The names of the members that knew nothing newer than {@link #shown} in this round. */
     final Set<String> agreeing = new TreeSet<>();
     int round;
@@ -33,11 +31,9 @@ public final class MajorityRead {
     long triedNanos;
     long pauseNanos;
 
-    /** @param among the names of the only members that count; null if all do */
-    public MajorityRead(long keyHash, int needed, @Nullable Set<String> among) {
+    public MajorityRead(long keyHash, Quorum quorum) {
         this.keyHash = keyHash;
-        this.needed = needed;
-        this.among = among;
+        this.quorum = quorum;
     }
 
     void beginRound(int number, @Nullable Entry entry) {
@@ -58,6 +54,6 @@ public final class MajorityRead {
     }
 
     public boolean isConfirmed() {
-        return round > 0 && agreeing.size() + 1 >= needed;
+        return round > 0 && quorum.missing(agreeing) == 0;
     }
 }

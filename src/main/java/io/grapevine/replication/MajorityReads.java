@@ -84,8 +84,8 @@ final class MajorityReads {
     }
 
     private List<PeerState> members(MajorityRead read) {
-        Set<String> among = read.among;
-        return among == null ? peerTable.chooseRandom(2 * read.needed) : peerTable.named(among);
+        Set<String> among = read.quorum.among();
+        return among == null ? peerTable.chooseRandom(peerTable.size()) : peerTable.named(among);
     }
 
     void end(MajorityRead read) {

@@ -2,9 +2,11 @@ package io.grapevine.replication;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.AddressedMessage;
+import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
@@ -12,7 +14,6 @@ import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.store.block.EntryBlock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
@@ -75,16 +76,12 @@ public final class MemberQueries {
      * Begins to count the members that hold a write. Null if too many such queries are running. The parameters are those of {@link CopyQuery}.
      */
     public @Nullable CopyQuery countCopies(Now now, Dot dot, boolean ended, int needed, Runnable onReached) {
-        return countCopies(now, dot, ended, needed, null, onReached);
+        return countCopies(now, dot, ended, Quorum.of(needed), onReached);
     }
 
-    /**
-     * As {@link #countCopies(Now, Dot, boolean, int, Runnable)}, among some members only.
-     *
-     * @param among their names; null for all members
-     */
-    public @Nullable CopyQuery countCopies(Now now, Dot dot, boolean ended, int needed, @Nullable Set<String> among, Runnable onReached) {
-        CopyQuery query = new CopyQuery(dot, ended, needed, among, onReached);
+    /** As {@link #countCopies(Now, Dot, boolean, int, Runnable)}, until a quorum holds the write. */
+    public @Nullable CopyQuery countCopies(Now now, Dot dot, boolean ended, Quorum quorum, Runnable onReached) {
+        CopyQuery query = new CopyQuery(dot, ended, quorum, onReached);
         return copies.begin(now, query) ? query : null;
     }
 
@@ -99,9 +96,10 @@ public final class MemberQueries {
         return 1 + peerTable.size();
     }
 
-    /** Whether a peer knows of an absent member. This node does not if it has started since that member was lost. */
-    public boolean isAnyMissedByPeer() {
-        return peerTable.met().anyMatch(PeerState::missesMember);
+    /** Whether a message answers one of these queries, and so may count towards a majority. */
+    public static boolean isAnswer(NodeMessage message) {
+        return message instanceof RangeState range && range.exchange() == CopyQueries.EXCHANGE
+                || message instanceof KeyState key && key.answer();
     }
 
     /** Ends a query: its members are not asked any more. */
@@ -134,11 +132,9 @@ public final class MemberQueries {
     /**
      * The earliest of the wall clocks that the other members had when they last said that they hold just what this node holds. 0 if one has not said so, or knows other
      * members than this node, which may have just joined. Always 0 in clusters of more than 16 members, where digests are seldom heard.
-     *
-     * @param memberCount how many members there are, the dead included
      */
-    public long everywhereMillis(int memberCount) {
-        if (peerTable.size() != memberCount - 1 || !settings.direct(memberCount)) {
+    public long everywhereMillis() {
+        if (!settings.direct(livingCount())) {
             return 0;
         }
         return peerTable.all().stream()

@@ -1,11 +1,17 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Tells which peers this node is in contact with. Writes find a silent peer sooner than the failure detector does. */
 public final class PeerContact {
+
+    /** No node of a large cluster can compare itself with most others, so this many are enough. */
+    private static final int MAX_COMPARISONS = 8;
 
     private final PeerTable peerTable;
     private final Regions regions;
@@ -23,18 +29,39 @@ public final class PeerContact {
     }
 
     /**
-     * Counts the peers, without those that have been silent since a write gave up on them, and without silent suspects.
-     * A suspect that answers still counts, because a node that returns from a partition suspects all others.
+     * False for a peer that has been silent since a write gave up on it, and for a silent suspect. A suspect that
+     * answers is reached, because a node that returns from a partition suspects all others.
      */
-    public int reachedCount(Now now, Predicate<Origin> isSuspect) {
-        int reached = 0;
-        for (PeerSummary peer : peerTable.all()) {
-            boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= ActivePeers.MAX_HELD_NANOS;
-            if (!isCutOff && (peer.answers(now) || !isSuspect.test(peer.origin))) {
-                reached++;
+    public boolean isReached(Now now, Origin origin, boolean isSuspect) {
+        PeerSummary peer = peerTable.summary(origin);
+        if (peer == null) {
+            return false;
+        }
+        boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= ActivePeers.MAX_HELD_NANOS;
+        return !isCutOff && (peer.answers(now) || !isSuspect);
+    }
+
+    /**
+     * Whether this node has fetched what enough peers had at a time. A peer in another region counts without a
+     * comparison, unless this node is the relay that makes it.
+     */
+    public boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough) {
+        Set<String> names = new TreeSet<>();
+        int count = 0;
+        for (PeerState peer : peerTable.met().toList()) {
+            boolean isCompared = peer.comparedNanos != Deadlines.NEVER && peer.comparedNanos - nanos >= 0;
+            count += isCompared ? 1 : 0;
+            if (isCompared || !regions.isCompared(peer)) {
+                names.add(peer.peer().name());
             }
         }
-        return reached;
+        return count >= MAX_COMPARISONS || isEnough.test(names);
+    }
+
+    /** Whether a peer has said that it knows of an absent member. */
+    public boolean missesMember(Origin origin) {
+        PeerState peer = peerTable.get(origin);
+        return peer != null && peer.missesMember();
     }
 
     /** Whether writes have given up on all the peers that they would wait for. */

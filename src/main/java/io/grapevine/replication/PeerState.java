@@ -1,6 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
@@ -24,6 +25,8 @@ final class PeerState {
     long toldNanos;
     long differsSinceNanos;
     long exchangedNanos;
+    /** This node has all that the peer had at this time. */
+    long comparedNanos = Deadlines.NEVER;
     /** From the peer's last gossip message, as the fields below. */
     private long liveBytes;
     private long firstSeenCount;

@@ -86,6 +86,10 @@ final class PeerTable {
         return row == null ? null : row.peerState();
     }
 
+    @Nullable PeerSummary summary(Origin origin) {
+        return byOrigin.get(origin);
+    }
+
     boolean contain(Origin origin) {
         return byOrigin.get(origin) != null;
     }

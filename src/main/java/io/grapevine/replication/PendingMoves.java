@@ -1,6 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -115,7 +116,7 @@ final class PendingMoves {
     }
 
     private void ask(Now now, Move move) {
-        CopyQuery query = new CopyQuery(move.target, false, 2, null, () -> move.isCopied = true);
+        CopyQuery query = new CopyQuery(move.target, false, Quorum.of(2), () -> move.isCopied = true);
         if (peerTable.size() > 0 && queries.begin(now, query)) {
             move.query = query;
         }

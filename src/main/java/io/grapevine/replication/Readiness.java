@@ -72,10 +72,6 @@ public final class Readiness {
         return evictor.isFull();
     }
 
-    boolean seedsAnswered() {
-        return seedsAnswered;
-    }
-
     /** Whether this node has to complete an exchange before it is ready. */
     public boolean needsExchange() {
         return requiredExchanges.isNeeded() || catchUp.isNeeded();

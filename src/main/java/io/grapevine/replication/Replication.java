@@ -247,15 +247,11 @@ public final class Replication {
         gossip.activate();
     }
 
-    /**
-     * A member is dead, or has left.
-     *
-     * @param mayReturn false if it has stopped and kept no entries
-     */
-    public void onPeerGone(Origin origin, boolean mayReturn) {
+    /** A member is dead, or has left. */
+    public void onPeerGone(Origin origin) {
         PeerState known = peerTable.get(origin);
         if (known != null) {
-            expiry.onGone(known.peer(), mayReturn);
+            expiry.onGone(known.peer());
         }
         PeerState gone = peerTable.remove(origin);
         regions.onPeers();
@@ -348,6 +344,11 @@ public final class Replication {
         deltaReceiver.setBeforeMerge(listener);
     }
 
+    /** Sets whether the living members lack a majority. A minority must not evict entries from the whole cluster. */
+    public void setInMinority(boolean lacksMajority) {
+        evictor.setInMinority(lacksMajority);
+    }
+
     /** An operator has changed {@code cache.maxBytes} or the eviction mode. */
     public void setMemoryLimit(Now now, long maxBytes, EvictionMode mode) {
         evictor.setLimit(maxBytes, mode);
@@ -371,7 +372,7 @@ public final class Replication {
         antiEntropy.retain(true);
         entryFetcher.stop();
         streamServer.stop();
-        peerTable.all().forEach(peer -> expiry.onGone(peer.peer(), true));
+        peerTable.all().forEach(peer -> expiry.onGone(peer.peer()));
         peerTable.clear();
         regions.onPeers();
         activePeers.clear();
@@ -428,7 +429,7 @@ public final class Replication {
         }
         handover.onTick();
         boolean canFetch = !evictor.isFull() && !bootstrap.isRunning();
-        expiry.onTick(now, readiness.isStarting(), readiness.seedsAnswered(), canFetch);
+        expiry.onTick(now, canFetch);
     }
 
     /** Evicts. A node that is full even then stops fetching entries. */

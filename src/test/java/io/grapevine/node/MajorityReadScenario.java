@@ -27,8 +27,9 @@ final class MajorityReadScenario {
     }
 
     private String read(Member member, String key) {
-        MajorityRead read = member.node().members()
-                .readFromMajority(cluster.now(), member.node().map().key(key.getBytes(StandardCharsets.UTF_8)));
+        MajorityRead read = new MajorityRead(
+                member.node().map().key(key.getBytes(StandardCharsets.UTF_8)).hash(),
+                member.node().roster().majority());
         boolean[] confirmed = new boolean[1];
         for (int i = 0; i < 1_000 && !confirmed[0]; i++) {
             member.input((node, now) -> confirmed[0] = node.replication().queries().isConfirmed(now, read));

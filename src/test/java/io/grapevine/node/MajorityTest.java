@@ -8,6 +8,7 @@ import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A restart does not turn a minority into a majority ("Write acknowledgements" in docs/CONSISTENCY.md). */
@@ -30,7 +31,7 @@ final class MajorityTest {
     }
 
     private int majority(Member member) {
-        return member.node().members().majority(cluster.now());
+        return 1 + member.node().roster().majority().missing(Set.of());
     }
 
     private static List<Address> addresses(List<Member> members) {

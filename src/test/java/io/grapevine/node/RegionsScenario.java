@@ -198,8 +198,8 @@ final class RegionsScenario {
     private boolean read(Member member, String key, boolean inRegion) {
         var name = member.node().map().key(key.getBytes(StandardCharsets.UTF_8));
         MajorityRead read = inRegion
-                ? member.node().members().readFromRegionMajority(name)
-                : member.node().members().readFromMajority(cluster.now(), name);
+                ? new MajorityRead(name.hash(), member.node().roster().regionMajority())
+                : new MajorityRead(name.hash(), member.node().roster().majority());
         boolean[] confirmed = new boolean[1];
         for (int i = 0; i < 500 && !confirmed[0]; i++) {
             member.input((node, now) -> confirmed[0] = node.replication().queries().isConfirmed(now, read));

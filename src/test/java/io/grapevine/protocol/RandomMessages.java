@@ -50,6 +50,7 @@ import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.LargeDifference;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -149,6 +150,12 @@ public final class RandomMessages {
             case STREAM_END -> new StreamEnd(count());
             case STREAM_REFUSED -> new StreamRefused(text(0, 100));
             case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
+            case ROSTER -> {
+                RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(4)];
+                byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300) : 0];
+                random.nextBytes(roster);
+                yield new RosterMessage(type, random.nextLong() >>> 16, ByteBuffer.wrap(roster));
+            }
             case PATH -> new PathMessage(PathMessage.Type.values()[random.nextInt(4)], random.nextInt(300));
         };
     }

@@ -43,6 +43,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -116,6 +117,7 @@ final class Samples {
             case STREAM_END -> new StreamEnd(100_000);
             case STREAM_REFUSED -> new StreamRefused("not ready");
             case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
+            case ROSTER -> new RosterMessage(RosterMessage.Type.STATE, 0xfedc_ba98_7654L, ByteBuffer.allocate(4));
             case PATH -> new PathMessage(PathMessage.Type.PROBE, 5);
         };
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
@@ -40,7 +41,7 @@ final class CopyQueriesTest {
     }
 
     private CopyQuery begin(Dot dot, boolean ended, int needed) {
-        CopyQuery query = new CopyQuery(dot, ended, needed, null, () -> reached++);
+        CopyQuery query = new CopyQuery(dot, ended, Quorum.of(needed), () -> reached++);
         assertThat(queries.begin(now, query)).isTrue();
         return query;
     }
@@ -103,7 +104,7 @@ final class CopyQueriesTest {
     void whoWaitsForCertainMembersAsksAndCountsOnlyThese() {
         meet(IntStream.rangeClosed(2, 60).toArray());
         MapChange put = side.put("a", "1");
-        CopyQuery query = new CopyQuery(Side.dot(put), false, 2, Set.of("n1", "n59", "n60"), () -> reached++);
+        CopyQuery query = new CopyQuery(Side.dot(put), false, Quorum.of(2, Set.of("n1", "n59", "n60")), () -> reached++);
         assertThat(queries.begin(now, query)).isTrue();
         query.onAnswer(side.peerState(2).peer(), OrMap.State.LIVE);
         assertThat(query.count()).isEqualTo(1);
@@ -247,6 +248,6 @@ final class CopyQueriesTest {
         }
         pass(MILLI);
         assertThat(questions()).hasSizeBetween(256, 512);
-        assertThat(queries.begin(now, new CopyQuery(new Dot(Side.origin(1), 1), false, 2, null, () -> {}))).isFalse();
+        assertThat(queries.begin(now, new CopyQuery(new Dot(Side.origin(1), 1), false, Quorum.of(2), () -> {}))).isFalse();
     }
 }

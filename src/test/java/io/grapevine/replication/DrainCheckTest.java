@@ -103,7 +103,7 @@ final class DrainCheckTest {
         replication.drain(NOW);
         exchange(NOW);
         assertThat(replication.isDrained(NOW)).as("the writer is still a member").isTrue();
-        replication.onPeerGone(gone.origin, true);
+        replication.onPeerGone(gone.origin);
         assertThat(replication.isDrained(NOW)).as("no other member has it").isFalse();
         there.map.merge(NOW, version, put.kills());
         Now later = NOW.plusNanos(25 * MILLI);
@@ -130,7 +130,7 @@ final class DrainCheckTest {
         exchange(later);
         later = later.plusNanos(4_000 * MILLI);
         assertThat(replication.isDrained(later)).isFalse();
-        replication.onPeerGone(there.origin, true);
+        replication.onPeerGone(there.origin);
         assertThat(replication.isDrained(later)).isFalse();
         assertThat(replication.backlog().unsharedCount()).isEqualTo(1);
     }

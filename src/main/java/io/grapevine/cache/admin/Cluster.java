@@ -87,10 +87,9 @@ public final class Cluster {
         return isDraining;
     }
 
-    /** Whether this node is in touch with more than half of the members, as far as its failure detector can tell. */
+    /** Whether this node is in touch with a majority of the roster, as far as its failure detector can tell. */
     public boolean reachesMajority() {
-        return driver.call((node, now) ->
-                2 * (node.connected() ? node.members().living().size() : 1) > node.members().count());
+        return driver.call((node, now) -> node.roster().reachesMajority());
     }
 
     /** Whether this node may lack writes that others have acknowledged. Needs no lock. */

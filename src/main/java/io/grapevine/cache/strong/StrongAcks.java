@@ -1,14 +1,18 @@
 package io.grapevine.cache.strong;
 
+import io.grapevine.base.Quorum;
 import io.grapevine.cache.AckResult;
+import io.grapevine.cache.AckWait;
 import io.grapevine.cache.Acks;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
+import io.grapevine.node.Node;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.strong.AppliedWaits;
 import io.grapevine.strong.StrongService;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -22,13 +26,15 @@ final class StrongAcks {
 
     private final ClusterMembers members;
     private final Acks acks;
+    private final Quorum quorum;
     /** So many hold a committed write in any case, although they may not show it yet. */
     private final int quorumCount;
     private final AppliedWaits.Wait wait;
 
     /** @param onReached called once, under the node's lock */
-    StrongAcks(StrongService service, ClusterMembers members, Acks acks, Runnable onReached) {
-        this.members = members;
+    StrongAcks(StrongService service, Node node, Acks acks, Runnable onReached) {
+        this.members = node.members();
+        this.quorum = AckWait.quorum(node.roster(), acks);
         this.acks = acks;
         this.quorumCount = acks == Acks.LIVING || acks == Acks.REGION_MAJORITY ? 0 : new StrongCopies(service).guaranteedCount() + 1;
         this.wait = service.awaitApplied(progress -> {
@@ -53,10 +59,16 @@ final class StrongAcks {
     }
 
     private AckResult count() {
-        Set<String> region = acks == Acks.REGION_MAJORITY ? members.inRegion() : null;
+        Set<String> among = quorum.among();
         List<MemberRecord> living = members.living();
-        long applied = living.stream().filter(member -> (region == null || region.contains(member.name())) && wait.isAppliedBy(member)).count();
-        return new AckResult(Math.max(quorumCount, (int) applied), acks == Acks.LIVING ? living.size() : acks.neededOf(region == null ? members.count() : region.size()));
+        Set<String> applied = new TreeSet<>();
+        living.stream().filter(wait::isAppliedBy).forEach(member -> applied.add(member.name()));
+        int ownCount = applied.remove(members.self().name()) ? 1 : 0;
+        if (among != null) {
+            applied.retainAll(among);
+        }
+        int needed = acks == Acks.LIVING ? living.size() : 1 + applied.size() + quorum.missing(applied);
+        return new AckResult(Math.max(quorumCount, ownCount + applied.size()), needed);
     }
 
     /** Stops waiting, and returns how many members have the writes. */

@@ -176,7 +176,7 @@ public final class StrongKeys implements KeyLeader, AtomicKeys.Holder {
 
     @Override
     public Supplier<AckResult> awaitAcks(Acks acks, Runnable onReached) {
-        StrongAcks wait = driver.call((node, now) -> new StrongAcks(presentService(), node.members(), acks, onReached));
+        StrongAcks wait = driver.call((node, now) -> new StrongAcks(presentService(), node, acks, onReached));
         return () -> driver.call((node, now) -> wait.end());
     }
 

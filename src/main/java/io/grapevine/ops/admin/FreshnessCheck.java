@@ -57,10 +57,9 @@ final class FreshnessCheck {
 
     /** Blocks until this node has what the members have reported. Returns null then, and otherwise the obstacle. */
     @Nullable String await(Replies<MemberCalls.Reply> replies) throws InterruptedException {
-        // A member with an earlier release has answered too, although it reports nothing.
-        int reachedCount = replies.replies().size() + replies.outdated().size();
-        int memberCount = driver.call((node, now) -> node.members().count());
-        if (2 * reachedCount <= memberCount) {
+        if (!driver.<Boolean>call((node, now) -> node.roster().isMajority(replies.replies()::containsKey))) {
+            int reachedCount = replies.replies().size();
+            int memberCount = driver.call((node, now) -> node.roster().members().size());
             return "this node reaches only " + reachedCount + " of " + memberCount + " members, so it may be cut off";
         }
         List<Seen> missing = new ArrayList<>();

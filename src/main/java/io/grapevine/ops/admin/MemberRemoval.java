@@ -49,7 +49,7 @@ final class MemberRemoval {
     private JsonObject check(String name) {
         MemberRecord member = find(name);
         boolean isSeed = member != null && driver.<Boolean>call((node, now) -> node.members().isMissingSeed(now, member.gossip()));
-        boolean isAbsent = driver.<Boolean>call((node, now) -> node.replication().expiry().isAbsent(name));
+        boolean isAbsent = driver.<Boolean>call((node, now) -> node.roster().isAbsent(name));
         return new JsonObject().put("known", member != null || isVoter(name) || isAbsent)
                 .put("alive", isAlive(name)).put("seed", isSeed).put("absent", isAbsent)
                 .put("namedVoter", local.namedVoters().contains(name));

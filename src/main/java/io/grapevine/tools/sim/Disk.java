@@ -8,6 +8,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
+import io.grapevine.roster.Roster;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +30,7 @@ final class Disk {
     private final Map<Dot, Long> expiredTouches = new LinkedHashMap<>();
     private final long wallMillis;
     private final long clock;
+    private final Roster roster;
     /** The process that wrote the snapshot. */
     final ProcessRun writer;
 
@@ -36,6 +38,7 @@ final class Disk {
         this.writer = writer;
         this.wallMillis = wallMillis;
         this.clock = clock;
+        this.roster = writer.node.roster().current();
     }
 
     static Disk written(ProcessRun run, Now now) {
@@ -54,6 +57,7 @@ final class Disk {
 
     /** Merges the snapshot into a node. Returns how many entries did not fit into its memory. */
     long loadInto(Node node, Now now) {
+        node.restoreRoster(now, roster, null);
         SnapshotMerge restoration = node.restore(wallMillis, clock);
         live.forEach(version -> restoration.mergeEntry(now, version));
         dead.forEach((origin, numbers) -> restoration.mergeDead(now, origin, numbers));

@@ -142,7 +142,7 @@ final class NodeProcess {
         redis.endConnections();
         await(() -> !redis.hasConnections(), CLIENT_DRAIN_NANOS, () -> {
             redis.stop();
-            await(() -> driver.call(Node::isDrained), DRAIN_NANOS, this::leave);
+            await(() -> driver.call(Node::tryHandOver), DRAIN_NANOS, this::leave);
         });
     }
 

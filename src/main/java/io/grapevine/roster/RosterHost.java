@@ -1,0 +1,29 @@
+package io.grapevine.roster;
+
+import io.grapevine.base.Origin;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** What the roster needs from the rest of its node. */
+public interface RosterHost {
+
+    /**
+     * Whether this node has compared its entries with enough peers since a time.
+     *
+     * @param isEnough judges the names of those peers
+     */
+    boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough);
+
+    /** Whether a peer has said that it knows of an absent member. */
+    boolean missesMember(Origin peer);
+
+    /** The answers of the {@link RosterView} may have changed. */
+    void onChange();
+
+    /** These names have the seats now. */
+    void onSeats(List<String> names);
+
+    /** The cluster has forgotten a member that may hold data. */
+    void onForgotten(String name);
+}
