@@ -7,7 +7,6 @@ import io.grapevine.membership.Membership;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.RosterMessage;
-import io.grapevine.protocol.RosterMessage.Type;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -99,11 +98,11 @@ final class RosterGossip {
         Peer peer = peer(sender);
         peer.digest = digest;
         peer.reportedNanos = now.nanos();
-        if (message.type() == Type.STATE && !mergedDigests.contains(digest)) {
+        if (message.type() == RosterMessage.Type.STATE && !mergedDigests.contains(digest)) {
             merge(decode(message));
-        } else if (message.type() == Type.SYNCED) {
+        } else if (message.type() == RosterMessage.Type.SYNCED) {
             peer.syncedDigest = digest;
-        } else if (message.type() == Type.QUERY) {
+        } else if (message.type() == RosterMessage.Type.QUERY) {
             askers.add(sender.origin());
         }
         if (digest != saved.digest() && !mergedDigests.contains(digest)) {
@@ -130,7 +129,7 @@ final class RosterGossip {
         if (peer.askedDigest != saved.digest() || now.nanos() - peer.askedNanos >= retryNanos(member)) {
             peer.askedDigest = saved.digest();
             peer.askedNanos = now.nanos();
-            send(member, new RosterMessage(Type.QUERY, saved.digest()));
+            send(member, new RosterMessage(RosterMessage.Type.QUERY, saved.digest()));
         }
     }
 
@@ -156,7 +155,7 @@ final class RosterGossip {
             if (member != null && peer(member).digest != saved.digest()) {
                 sendState(now, member);
             } else if (member != null) {
-                Type type = isSaved() && isSynced.getAsBoolean() ? Type.SYNCED : Type.REPORT;
+                RosterMessage.Type type = isSaved() && isSynced.getAsBoolean() ? RosterMessage.Type.SYNCED : RosterMessage.Type.REPORT;
                 send(member, new RosterMessage(type, saved.digest()));
             }
         }
@@ -164,7 +163,7 @@ final class RosterGossip {
     }
 
     RosterMessage report() {
-        return new RosterMessage(Type.REPORT, saved.digest());
+        return new RosterMessage(RosterMessage.Type.REPORT, saved.digest());
     }
 
     @Nullable
@@ -203,7 +202,7 @@ final class RosterGossip {
         return peer != null && peer.digest == roster.digest() && peer.reportedNanos - sinceNanos >= 0;
     }
 
-    /** Whether the peer has reported this node's roster with {@link Type#SYNCED}. */
+    /** Whether the peer has reported this node's roster with {@link RosterMessage.Type#SYNCED}. */
     boolean isSynced(MemberRecord member) {
         Peer peer = peers.get(member.origin());
         return peer != null && peer.syncedDigest == roster.digest();
@@ -248,7 +247,7 @@ final class RosterGossip {
         if (peer.sentDigest != saved.digest() || now.nanos() - peer.sentNanos >= retryNanos(member)) {
             peer.sentDigest = saved.digest();
             peer.sentNanos = now.nanos();
-            send(member, new RosterMessage(Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
+            send(member, new RosterMessage(RosterMessage.Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
         }
     }
 

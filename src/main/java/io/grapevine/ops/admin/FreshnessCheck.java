@@ -57,7 +57,7 @@ final class FreshnessCheck {
 
     /** Blocks until this node has what the members have reported. Returns null then, and otherwise the obstacle. */
     @Nullable String await(Replies<MemberCalls.Reply> replies) throws InterruptedException {
-        if (!driver.<Boolean>call((node, now) -> node.roster().isMajority(replies.replies()::containsKey))) {
+        if (!driver.<Boolean>call((node, now) -> node.roster().isMajority(replies.replies().keySet()::contains))) {
             int reachedCount = replies.replies().size();
             int memberCount = driver.call((node, now) -> node.roster().members().size());
             return "this node reaches only " + reachedCount + " of " + memberCount + " members, so it may be cut off";
