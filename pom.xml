@@ -104,6 +104,7 @@
       two to three times faster. -->
     <tests.optimized>
       **/ChaosLaws.java,
+      **/MembershipOperatorLaws.java,
       **/MergedOperatorLaws.java,
       **/RaceLaws.java,
       **/RegionsLaws.java,

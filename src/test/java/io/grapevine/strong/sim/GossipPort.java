@@ -49,7 +49,7 @@ final class GossipPort implements DatagramTransport, StreamTransport {
     }
 
     private void resolveSeeds() {
-        driver.onSeeds(cluster.seeds(), 0);
+        driver.run((node, now) -> node.onResolvedSeeds(now, cluster.resolveSeeds(machine), 0));
         if (cluster.isStatefulSet) {
             boolean isAlone = driver.call((node, now) -> node.members().living().size() <= 1);
             streamThread.executeAfter(isAlone ? LOOKUP_ALONE_NANOS : LOOKUP_SETTLED_NANOS, this::resolveSeeds);
@@ -66,6 +66,7 @@ final class GossipPort implements DatagramTransport, StreamTransport {
     @Override
     public boolean send(Datagram datagram) {
         Machine to = cluster.machineAt(datagram.to());
+        cluster.gossipBytes += datagram.bytes().length;
         cluster.network.sendDatagram(machine, to, datagram.bytes().length, () -> {
             NodeProcess receiver = to.process();
             if (receiver != null) {
@@ -157,6 +158,7 @@ final class GossipPort implements DatagramTransport, StreamTransport {
         }
 
         void send(byte[] body) {
+            cluster.gossipBytes += body.length;
             outgoing.send(body.length, () -> {
                 Stream receiver = otherEnd;
                 if (receiver != null) {

@@ -15,6 +15,8 @@ final class Machine {
     List<String> labels = List.of();
     /** Its {@code atomic.voters}; null for those of the cluster. */
     @Nullable List<String> voters;
+    /** Whether its config has no name, as is usual in an application. Such a name serves for one process only. */
+    boolean hasGeneratedName;
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
     /** False if only its snapshots outlast a process, as if the directory of the log were deleted at each start. */
@@ -32,9 +34,14 @@ final class Machine {
     private int startCount;
 
     Machine(SimulatedCluster cluster, int number, MachineClock clock) {
+        this(cluster, cluster.isStatefulSet ? "pod-" + (number - 1) : "n" + number,
+                new Address("10.0.0." + number, 7946), clock);
+    }
+
+    Machine(SimulatedCluster cluster, String name, Address address, MachineClock clock) {
         this.cluster = cluster;
-        this.name = cluster.isStatefulSet ? "pod-" + (number - 1) : "n" + number;
-        this.address = new Address("10.0.0." + number, 7946);
+        this.name = name;
+        this.address = address;
         this.clock = clock;
         this.uplink = new Uplink(cluster.simulator);
         this.disk = new SimulatedDisk(cluster.simulator);

@@ -26,7 +26,8 @@ final class MachineClock {
     }
 
     NodeClock newNodeClock() {
-        return new NodeClock(() -> originNanos + elapsedNanos(), () -> EPOCH_MILLIS + wallOffsetMillis + elapsedNanos() / MILLI, () -> -1);
+        return new NodeClock(() -> originNanos + elapsedNanos() + simulator.skippedNanos,
+                () -> EPOCH_MILLIS + wallOffsetMillis + (elapsedNanos() + simulator.skippedNanos) / MILLI, () -> -1);
     }
 
     void setWallOffsetMillis(long millis) {

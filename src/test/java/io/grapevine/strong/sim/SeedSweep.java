@@ -12,8 +12,8 @@ import java.util.function.LongFunction;
 
 /**
  * Runs a range of seeds in one JVM, goes on after violations, and prints a line for each of them. The arguments are
- * {@code operator}, {@code merged}, {@code clocks}, {@code cuts} or {@code plans}, the first seed, and the number of
- * seeds. Without that number, it replays one seed and prints its whole trace.
+ * {@code operator}, {@code merged}, {@code clocks}, {@code cuts}, {@code members} or {@code plans}, the first seed, and
+ * the number of seeds. Without that number, it replays one seed and prints its whole trace.
  */
 public final class SeedSweep {
 
@@ -22,8 +22,9 @@ public final class SeedSweep {
     private SeedSweep() {}
 
     public static void main(String[] arguments) {
-        if (arguments.length < 2 || !List.of("operator", "merged", "clocks", "cuts", "plans").contains(arguments[0])) {
-            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|plans FIRST_SEED [SEED_COUNT]");
+        if (arguments.length < 2
+                || !List.of("operator", "merged", "clocks", "cuts", "members", "plans").contains(arguments[0])) {
+            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|members|plans FIRST_SEED [SEED_COUNT]");
             System.exit(2);
         }
         LongFunction<Result> simulation = switch (arguments[0]) {
@@ -31,6 +32,7 @@ public final class SeedSweep {
             case "merged" -> seed -> StrongSimulation.run(seed, MergedOperator::run);
             case "clocks" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithOneWrongClock);
             case "cuts" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithRestartsDuringCuts);
+            case "members" -> seed -> StrongSimulation.run(seed, MembershipOperator::run);
             default -> seed -> StrongSimulation.run(seed, RandomOperator::run);
         };
         long first = Long.parseLong(arguments[1]);
@@ -47,10 +49,12 @@ public final class SeedSweep {
     private static boolean sweep(LongFunction<Result> simulation, long first, int count) {
         Map<String, Integer> countsByRule = new TreeMap<>();
         for (long seed = first; seed < first + count; seed++) {
-            String violation = simulation.apply(seed).violation();
+            Result result = simulation.apply(seed);
+            String violation = result.violation();
             if (violation != null) {
                 String line = "seed " + seed + ": " + violation.replaceAll("\\s+", " ");
                 System.out.println(line.substring(0, Math.min(MAX_LINE_LENGTH, line.length())));
+                result.trace().linesOf(Deployment.STORY).forEach(System.out::println);
                 countsByRule.merge(violation.split(":", 2)[0], 1, Integer::sum);
             }
         }

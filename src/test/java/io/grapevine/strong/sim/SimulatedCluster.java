@@ -2,6 +2,7 @@ package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ResolvedSeed;
 import io.grapevine.node.strong.EvictionRule;
 import io.grapevine.strong.group.QuorumPolicy;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,8 @@ final class SimulatedCluster implements AutoCloseable {
     /** The seeds and the join timeout with which the next process starts. */
     List<Machine> seeds;
     long joinTimeoutNanos = 600 * Simulator.SECOND;
+    /** What DNS tells a pod about the headless Service; null if pods get the addresses as numeric seeds. */
+    @Nullable Function<Machine, List<Machine>> dns;
     /** The {@code strong.initialNodes} of the next process; 0 if it is not set. */
     int initialNodes;
     /** The {@code cache.maxBytes} of the next process. By default it is so small that the buffer of recent records overflows in a run. */
@@ -42,6 +46,8 @@ final class SimulatedCluster implements AutoCloseable {
     long strongEventCount;
     /** How many long messages have left their receiver with a part of a state. */
     long chunkCount;
+    /** The payload of all datagrams and gossip streams that the nodes have sent. */
+    long gossipBytes;
 
     private @Nullable Path directory;
 
@@ -77,6 +83,14 @@ final class SimulatedCluster implements AutoCloseable {
 
     List<Address> seeds() {
         return (isStatefulSet ? processes().stream().map(NodeProcess::machine) : seeds.stream()).map(seed -> seed.address).toList();
+    }
+
+    List<ResolvedSeed> resolveSeeds(Machine asking) {
+        if (dns == null) {
+            return ResolvedSeed.numeric(seeds());
+        }
+        List<Address> addresses = dns.apply(asking).stream().map(pod -> pod.address).toList();
+        return List.of(new ResolvedSeed(addresses, ResolvedSeed.Source.LOOKUP));
     }
 
     Machine machineAt(Address address) {

@@ -21,6 +21,8 @@ final class Simulator {
     final Trace trace = new Trace(this::nanos);
     /** The thread whose task is running; null for clients, the network and faults. */
     @Nullable SimulatedThread currentThread;
+    /** Time that has passed on the clocks of all nodes without any event. To a running node, it looks like a pause. */
+    long skippedNanos;
 
     private final EventSchedule schedule = new EventSchedule();
     private long eventCount;

@@ -50,6 +50,12 @@ final class Trace {
         return lines.stream().filter(line -> withDetails || !line.isDetail).map(Trace::format).toList();
     }
 
+    /** The lines of one source. */
+    List<String> linesOf(String source) {
+        return lines.stream().filter(line -> line.source.equals(source))
+                .map(line -> String.format(Locale.ROOT, "%7.1f %s", line.nanos / 1e9, line.text.get())).toList();
+    }
+
     private static String format(Line line) {
         String text = seconds(line.nanos) + " " + line.source + ": " + line.text.get();
         return text.length() <= MAX_LINE_LENGTH ? text : text.substring(0, MAX_LINE_LENGTH) + "...";

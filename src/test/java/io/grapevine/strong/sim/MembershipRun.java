@@ -1,0 +1,192 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.NodeClient.at;
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+
+import io.grapevine.cache.Acks;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+
+/** The steps of the {@link MembershipOperator} and of scripted scenarios. The {@link MajorityJudge} watches all. */
+final class MembershipRun {
+
+    /** How long a healed cluster may take until it is fresh and acknowledges writes. */
+    static final long RECOVERY_NANOS = 120 * SECOND;
+
+    /** After this time in a healthy cluster, a new member counts. */
+    static final long JOIN_NANOS = 20 * SECOND;
+
+    /** After this time in a healthy cluster, a lost member no longer counts, unless fewer than three would remain. */
+    static final long LEAVE_NANOS = 60 * SECOND;
+
+    private static final long OBSERVE_NANOS = 500 * MILLI;
+    private static final long MAX_REQUEST_PAUSE_NANOS = 12 * SECOND;
+    private static final long DELIVERY_NANOS = 20 * MILLI;
+
+    final Deployment deployment;
+    final Simulator simulator;
+    final MajorityJudge judge;
+
+    private long nextRequestNanos;
+
+    MembershipRun(Deployment deployment) {
+        this.deployment = deployment;
+        this.simulator = deployment.simulator;
+        this.judge = new MajorityJudge(deployment);
+    }
+
+    // ---- actions
+
+    void start(List<Machine> machines) {
+        deployment.note("starts " + machines);
+        for (Machine machine : machines) {
+            machine.start();
+            processOf(machine).driver().trackStaleness();
+        }
+        simulator.run(MILLI);
+    }
+
+    /** Starts the nodes, and waits until they are ready. */
+    void join(List<Machine> machines) {
+        start(machines);
+        demand("not ready", RECOVERY_NANOS, () -> machines.stream().allMatch(Machine::isReady));
+    }
+
+    /** Sends SIGTERM to all these nodes at once, and waits for their end. */
+    void stop(List<Machine> machines) {
+        deployment.note("stops " + machines);
+        end(machines, true);
+    }
+
+    void crash(List<Machine> machines) {
+        deployment.note("kills " + machines);
+        end(machines, false);
+    }
+
+    private void end(List<Machine> machines, boolean isOrderly) {
+        judge.observe();
+        machines.forEach(machine -> judge.beforeEnd(machine, isOrderly));
+        simulator.run(DELIVERY_NANOS);
+        List<NodeProcess> nodes =
+                machines.stream().map(MembershipRun::processOf).toList();
+        nodes.forEach(isOrderly ? NodeProcess::stop : NodeProcess::kill);
+        if (!simulator.runUntil(() -> nodes.stream().noneMatch(NodeProcess::isAlive), 30 * SECOND)) {
+            throw new Violation("no stop", describe());
+        }
+        machines.stream().filter(machine -> !machine.hasDisk).forEach(judge::onEmptied);
+    }
+
+    void writeSnapshot(Machine machine) {
+        deployment.note("lets " + machine + " write a snapshot");
+        processOf(machine).writeSnapshot();
+    }
+
+    void loseVolume(Machine machine) {
+        deployment.note("deletes the volume of " + machine);
+        machine.disk.wipe();
+        deployment.cluster.deleteFilesOf(machine);
+        judge.onEmptied(machine);
+    }
+
+    void forgetByForce(List<Machine> gone) {
+        deployment.note("runs forget --force for " + gone);
+        judge.suspend("forget --force");
+        for (Machine machine : gone) {
+            deployment.running().forEach(member -> at(member).forgetByForce(machine.name));
+        }
+    }
+
+    // ---- time
+
+    /** Moves all clocks ahead. */
+    void skip(Duration time) {
+        deployment.note("skips " + time.toHours() + " hours");
+        simulator.skippedNanos += time.toNanos();
+        simulator.run(OBSERVE_NANOS);
+    }
+
+    /** Lets time pass, in which clients send requests now and then. */
+    void pass(long nanos) {
+        await(nanos, () -> false);
+    }
+
+    /** As {@link #pass}, until the condition holds. Returns whether it does. */
+    boolean await(long limitNanos, BooleanSupplier condition) {
+        long endNanos = simulator.nanos() + limitNanos;
+        while (!condition.getAsBoolean()) {
+            if (simulator.nanos() >= endNanos) {
+                return false;
+            }
+            simulator.run(Math.min(OBSERVE_NANOS, endNanos - simulator.nanos()));
+            judge.observe();
+            if (simulator.nanos() >= nextRequestNanos) {
+                judge.sendRequests();
+                nextRequestNanos = simulator.nanos() + simulator.random.nextLong(MAX_REQUEST_PAUSE_NANOS);
+            }
+        }
+        return true;
+    }
+
+    // ---- demands
+
+    void demand(String rule, long limitNanos, BooleanSupplier condition) {
+        if (!await(limitNanos, condition)) {
+            throw new Violation(rule, "at " + simulator.nanos() / SECOND + " s: " + describe());
+        }
+    }
+
+    /** Within two minutes, all running nodes are ready and fresh, share their writes, and acknowledge at this level. */
+    void demandRecovery(Acks acks) {
+        if (!recovers(acks, RECOVERY_NANOS)) {
+            String rule = !areAllFresh() ? "stays stale" : !sharesWrites() ? "stays split" : "no acks of " + acks;
+            throw new Violation(rule, "after two minutes: " + describe());
+        }
+    }
+
+    boolean recovers(Acks acks, long limitNanos) {
+        long endNanos = simulator.nanos() + limitNanos;
+        while (await(endNanos - simulator.nanos(), this::areAllFresh) && simulator.nanos() < endNanos) {
+            if (acknowledgeAll(acks)
+                    && (acks.equals(Acks.MAJORITY) || acknowledgeAll(Acks.MAJORITY))
+                    && sharesWrites()
+                    && areAllFresh()) {
+                deployment.note("sees " + deployment.running() + " fresh, with acks of " + acks);
+                judge.onRecovered();
+                simulator.run(DELIVERY_NANOS);
+                return true;
+            }
+            pass(4 * SECOND);
+        }
+        return false;
+    }
+
+    boolean areAllFresh() {
+        return deployment.running().stream()
+                .allMatch(machine -> machine.isReady() && at(machine).isFresh());
+    }
+
+    /** Whether each running node acknowledges a write. */
+    boolean acknowledgeAll(Acks acks) {
+        return deployment.running().stream()
+                .noneMatch(one -> judge.acknowledging(List.of(one), acks).isEmpty());
+    }
+
+    private boolean sharesWrites() {
+        List<Machine> running = deployment.running();
+        String key = "shared-" + simulator.nanos();
+        at(simulator.pick(running)).put(key);
+        return simulator.runUntil(
+                () -> running.stream().allMatch(machine -> at(machine).shows(key)), SECOND);
+    }
+
+    private String describe() {
+        return deployment.running().stream().map(NodeClient::at).toList().toString();
+    }
+
+    private static NodeProcess processOf(Machine machine) {
+        return Objects.requireNonNull(machine.process());
+    }
+}
