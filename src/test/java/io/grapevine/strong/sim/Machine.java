@@ -1,6 +1,7 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
+import io.grapevine.roster.Roster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ final class Machine {
     boolean isLogRelaxed;
     /** Whether one of its processes has reported a damaged log. */
     boolean hasFoundDamage;
+    /** The content of its roster file. */
+    @Nullable Roster roster;
     final SimulatedDisk disk;
     final Uplink uplink;
 

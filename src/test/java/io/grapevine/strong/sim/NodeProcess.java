@@ -23,6 +23,8 @@ import io.grapevine.node.strong.StrongNode;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
+import io.grapevine.roster.Roster;
+import io.grapevine.roster.RosterSettings;
 import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.ReplicaProbe;
 import io.grapevine.strong.StrongHealth;
@@ -100,7 +102,9 @@ final class NodeProcess {
 
     private NodeSettings settings() {
         return new NodeSettings(machine.name, CLUSTER_NAME, Keyring.of(CLUSTER_NAME), machine.labels, machine.address, machine.address.host() + ":8001", true,
-                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, cluster.cacheBytes);
+                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, cluster.cacheBytes)
+                .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
+                .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1));
     }
 
     // ---- start and end
@@ -109,6 +113,7 @@ final class NodeProcess {
         simulator.trace.event(name, () -> "starts with the prefixes " + machine.prefixes + (machine.hasDisk ? " and its disk" : ""));
         mainThread.execute(() -> {
             if (machine.hasDisk) {
+                driver.run((node, now) -> node.restoreRoster(now, machine.roster, this::saveRoster));
                 snapshots().load();
             }
             if (machine.hasDisk && machine.keepsLog) {
@@ -116,6 +121,13 @@ final class NodeProcess {
             }
             strong.attach(links);
             gossip.start();
+        });
+    }
+
+    private void saveRoster(Roster roster) {
+        mainThread.executeAfter(simulator.duration(MILLI / 2, 50 * MILLI), () -> {
+            machine.roster = roster;
+            driver.run(Node::onRosterSaved);
         });
     }
 
