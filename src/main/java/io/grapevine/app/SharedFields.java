@@ -42,6 +42,8 @@ public final class SharedFields {
         fields.put("cache.maxValueBytes", ByteSizes.format(maxValueBytes));
         fields.put("cache.defaultTtl", ttl == null ? UNSET : Durations.format(ttl));
         fields.put("cache.syncWrites", String.valueOf(started.cache().syncWrites()));
+        Duration forgetAfter = started.gossip().forgetAfter();
+        fields.put("gossip.forgetAfter", forgetAfter == null ? "never" : Durations.format(forgetAfter));
         StrongConfig strong = started.effectiveStrong();
         WithoutQuorum withoutQuorum = strong.withoutQuorum();
         fields.put("strong.keys", list(strong.keys().stream()));

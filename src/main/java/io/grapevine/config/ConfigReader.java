@@ -248,7 +248,9 @@ public final class ConfigReader {
                 section.secrets("secrets"),
                 section.secret("salt"),
                 labels(section),
-                section.numberOrNull("bootstrapExpect", GossipConfig.BOOTSTRAP_EXPECT)));
+                section.numberOrNull("bootstrapExpect", GossipConfig.BOOTSTRAP_EXPECT),
+                section.durationOrNever("forgetAfter", GossipConfig.DEFAULT_FORGET_AFTER, GossipConfig.FORGET_AFTER),
+                section.flag("generatedName", false)));
     }
 
     private static List<String> labels(ConfigSection section) {

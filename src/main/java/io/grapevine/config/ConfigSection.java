@@ -264,6 +264,15 @@ final class ConfigSection {
         return readOrNull(name, "null, or " + range.allowed(), value -> value.duration(range));
     }
 
+    /** Returns null for {@code never}. */
+    @Nullable Duration durationOrNever(String name, String otherwise, DurationRange range) {
+        Duration never = Duration.ofSeconds(-1);
+        Duration found = read(name, otherwise, "never, or " + range.allowed(),
+                value -> value.text("never"::equals) == null ? value.duration(range) : never,
+                Durations.parse(otherwise));
+        return found.equals(never) ? null : found;
+    }
+
     long size(String name, String otherwise, SizeRange range) {
         return read(name, otherwise, range.allowed(), value -> value.size(range), ByteSizes.parse(otherwise));
     }

@@ -47,6 +47,10 @@ import org.jspecify.annotations.Nullable;
  *     none.
  * @param bootstrapExpect how many nodes, this one included, have to find each other before a new cluster becomes ready. 1 to 1,000; 1 lets the node
  *     begin alone. Default null: a majority of the seeds.
+ * @param forgetAfter how long a member has to be gone before a majority forgets it. 1 min to 365 days, default 1 day.
+ *     Null stands for {@code never}.
+ * @param generatedName whether the node's name may change at its next start. Such a node does not count towards a
+ *     majority while three others do. Default false, unless Grapevine has generated the name.
  */
 public record GossipConfig(
         String host,
@@ -65,7 +69,9 @@ public record GossipConfig(
         List<Secret> secrets,
         @Nullable Secret salt,
         List<String> labels,
-        @Nullable Integer bootstrapExpect) {
+        @Nullable Integer bootstrapExpect,
+        @Nullable Duration forgetAfter,
+        boolean generatedName) {
 
     static final NumberRange PORT = new NumberRange(0, 65_535);
     static final String ADVERTISE_ALLOWED = HostPort.OPTIONAL_PORT_ALLOWED + ", and no wildcard";
@@ -78,6 +84,8 @@ public record GossipConfig(
     static final DurationRange MAX_CLOCK_DRIFT = new DurationRange(Duration.ofSeconds(1), Duration.ofDays(7));
     static final SizeRange MAX_DATAGRAM_BYTES = new SizeRange(512, 1_400);
     static final NumberRange BOOTSTRAP_EXPECT = new NumberRange(1, 1_000);
+    static final DurationRange FORGET_AFTER = new DurationRange(Duration.ofMinutes(1), Duration.ofDays(365));
+    static final String DEFAULT_FORGET_AFTER = "1d";
     static final int MAX_SECRETS = 8;
     static final int MAX_LABELS = 8;
     static final String LABEL_ALLOWED = "1 to 32 of the characters A-Z a-z 0-9 . _ - / : =, a letter or digit first";
@@ -118,6 +126,33 @@ public record GossipConfig(
         if (bootstrapExpect != null) {
             BOOTSTRAP_EXPECT.check("gossip.bootstrapExpect", bootstrapExpect);
         }
+        if (forgetAfter != null) {
+            FORGET_AFTER.check("gossip.forgetAfter", forgetAfter);
+        }
+    }
+
+    /** Creates a config with the default {@code forgetAfter}, for a node whose name is not generated. */
+    public GossipConfig(
+            String host,
+            int port,
+            @Nullable HostPort advertise,
+            List<HostPort> seeds,
+            Duration interval,
+            int fanout,
+            Duration probeInterval,
+            Duration probeTimeout,
+            Duration joinTimeout,
+            Duration maxClockDrift,
+            int maxDatagramBytes,
+            boolean connect,
+            @Nullable Secret secret,
+            List<Secret> secrets,
+            @Nullable Secret salt,
+            List<String> labels,
+            @Nullable Integer bootstrapExpect) {
+        this(host, port, advertise, seeds, interval, fanout, probeInterval, probeTimeout, joinTimeout, maxClockDrift,
+                maxDatagramBytes, connect, secret, secrets, salt, labels, bootstrapExpect,
+                Durations.parse(DEFAULT_FORGET_AFTER), false);
     }
 
     /** Creates a config with the default {@code bootstrapExpect}. */
@@ -164,7 +199,7 @@ public record GossipConfig(
     /** Alone, on a free port of this machine. */
     GossipConfig forTest() {
         return new GossipConfig("127.0.0.1", 0, null, List.of(), interval, fanout, probeInterval, probeTimeout, joinTimeout, maxClockDrift, maxDatagramBytes,
-                connect, secret, secrets, salt, labels, null);
+                connect, secret, secrets, salt, labels, null, forgetAfter, generatedName);
     }
 
     /** The secrets in use, the one for sending first; empty if the cluster has none. */

@@ -121,17 +121,18 @@ public record NodeConfig(
 
     /** Begins the config of a node that runs inside a program; fields that are not set have the defaults of a config file. */
     public static NodeConfigBuilder builder(String name) {
-        return new NodeConfigBuilder(name);
+        return new NodeConfigBuilder(name, false);
     }
 
     /**
      * As {@link #builder(String)}, with a generated unique name, so that all instances of a program can use the same code. The name is the host
      * name, if that is known, and some random digits. Name a node yourself if it is a voter, or keeps data on disk.
+     * The config has {@code gossip.generatedName} set.
      */
     public static NodeConfigBuilder builder() {
         String host = System.getenv().getOrDefault("HOSTNAME", "").replaceAll("[^A-Za-z0-9.-]", "-").replaceFirst("^[^A-Za-z0-9]+", "");
         String machine = host.isEmpty() ? "node" : host.substring(0, Math.min(host.length(), 100));
-        return builder(machine + "-" + UUID.randomUUID().toString().substring(0, 8));
+        return new NodeConfigBuilder(machine + "-" + UUID.randomUUID().toString().substring(0, 8), true);
     }
 
     /**

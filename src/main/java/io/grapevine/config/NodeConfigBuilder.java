@@ -26,8 +26,11 @@ public final class NodeConfigBuilder {
     private static final String SOURCE = "config";
 
     private final ObjectNode root = JsonNodeFactory.instance.objectNode();
+    /** Null if the caller has named the node. */
+    private final @Nullable String generatedName;
 
-    NodeConfigBuilder(String name) {
+    NodeConfigBuilder(String name, boolean isGenerated) {
+        generatedName = isGenerated ? name : null;
         put("name", text("name", name));
         set("http.enabled", false);
     }
@@ -236,8 +239,12 @@ public final class NodeConfigBuilder {
 
     /** @throws IllegalArgumentException if a field is invalid. The message names each such field, its value and what is allowed */
     public NodeConfig build() {
+        ObjectNode fields = root.deepCopy();
+        if (fields.path("name").asText().equals(generatedName) && !fields.path("gossip").isValueNode()) {
+            fields.withObjectProperty("gossip").putIfAbsent("generatedName", fields.booleanNode(true));
+        }
         try {
-            return new ConfigReader(Map.of(), Runtime.getRuntime().maxMemory()).read(SOURCE, root, new LinkedHashMap<>());
+            return new ConfigReader(Map.of(), Runtime.getRuntime().maxMemory()).read(SOURCE, fields, new LinkedHashMap<>());
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

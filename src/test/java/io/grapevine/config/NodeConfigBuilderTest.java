@@ -129,4 +129,26 @@ final class NodeConfigBuilderTest {
         NodeConfig test = program.forTest(directory);
         assertThat(test).isEqualTo(NodeConfig.builder("shop-1").cluster(test.cluster()).gossip("127.0.0.1", 0).build());
     }
+
+    @Test
+    void marksOnlyAGeneratedName() {
+        NodeConfigBuilder builder = NodeConfig.builder();
+        assertThat(builder.build().gossip().generatedName()).isTrue();
+        assertThat(builder.build().forTest(Path.of("copy")).gossip().generatedName()).isTrue();
+        assertThat(builder.set("name", "shop-1").build().gossip().generatedName()).isFalse();
+        assertThat(NodeConfig.builder("shop-1").build().gossip().generatedName()).isFalse();
+        assertThat(NodeConfig.builder().set("gossip.generatedName", false).build().gossip().generatedName()).isFalse();
+    }
+
+    @Test
+    void forgetAfterIsADurationOrNever() {
+        NodeConfigBuilder builder = NodeConfig.builder("shop-1");
+        assertThat(builder.build().gossip().forgetAfter()).hasDays(1);
+        assertThat(builder.set("gossip.forgetAfter", "2h").build().gossip().forgetAfter()).hasHours(2);
+        assertThat(builder.set("gossip.forgetAfter", "never").build().gossip().forgetAfter()).isNull();
+        for (String bad : List.of("0", "-1s", "59s", "366d", "off")) {
+            assertThatThrownBy(builder.set("gossip.forgetAfter", bad)::build)
+                    .hasMessageContainingAll("gossip.forgetAfter", bad, "never, or a duration", "from 1m to 365d");
+        }
+    }
 }

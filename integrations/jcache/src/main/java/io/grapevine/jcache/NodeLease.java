@@ -106,7 +106,7 @@ record NodeLease(Grapevine node, Runnable end) {
                 + "file, such as file:/etc/shop/node.json");
         int number = ALONE.incrementAndGet();
         String name = "jcache-" + ProcessHandle.current().pid() + (number == 1 ? "" : "-" + number);
-        return NodeConfig.builder(name).cluster(name).gossip("127.0.0.1", 0).build();
+        return NodeConfig.builder(name).cluster(name).gossip("127.0.0.1", 0).set("gossip.generatedName", true).build();
     }
 
     private static void giveBack(Place place, Started started) {

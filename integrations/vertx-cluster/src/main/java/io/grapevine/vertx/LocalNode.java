@@ -41,7 +41,8 @@ final class LocalNode {
     /** Null if another program that starts at the same time has just taken the port. */
     private static @Nullable Grapevine start(int port, String[] seeds) {
         try {
-            return Grapevine.start(NodeConfig.builder("vertx-" + port).cluster("vertx").gossip(HOST, port).seeds(seeds).set("gossip.joinTimeout", "1s").build());
+            return Grapevine.start(NodeConfig.builder("vertx-" + port).cluster("vertx").gossip(HOST, port).seeds(seeds)
+                    .set("gossip.joinTimeout", "1s").set("gossip.generatedName", true).build());
         } catch (StartException e) {
             if (isFree(port)) {
                 throw e;

@@ -48,6 +48,7 @@ final class NodeSettingsTest {
                 "grapevine.node.access.tokens", "[{\"name\": \"shop\", \"secret\": \"s3cret\", \"may\": [\"read:shop/\"]}]"),
                 Map.of("GRAPEVINE_NODE_GOSSIP_MAXCLOCKDRIFT", "1m", "GRAPEVINE_NODE_PORT", "tcp://10.0.0.9:80"));
         assertEquals("shop-1", config.name());
+        assertFalse(config.gossip().generatedName());
         assertEquals("[10.0.0.1:7946, 10.0.0.2:7946]", config.gossip().seeds().toString());
         assertEquals(List.of("zone=a"), config.gossip().labels());
         assertEquals(Duration.ofSeconds(3), config.gossip().probeInterval());
@@ -60,6 +61,7 @@ final class NodeSettingsTest {
     void aNodeNeedsNoProperties() {
         NodeConfig config = read(Map.of("spring.application.name", "The Shop"));
         assertEquals("The-Shop-" + ProcessHandle.current().pid(), config.name());
+        assertTrue(config.gossip().generatedName());
         assertFalse(config.http().enabled());
         assertEquals("web-7d9-" + ProcessHandle.current().pid(), read(Map.of(), Map.of("HOSTNAME", "web-7d9")).name());
     }
@@ -72,6 +74,7 @@ final class NodeSettingsTest {
         NodeConfig second = NodeSettings.readBeside(environment, first);
         assertEquals(List.of(0, "[127.0.0.1:7946]", "shop"), List.of(second.gossip().port(), second.gossip().seeds().toString(), second.cluster()));
         assertNotEquals(first.name(), second.name());
+        assertTrue(second.gossip().generatedName());
         for (Map<String, Object> own : List.<Map<String, Object>>of(Map.of("grapevine.node.gossip.port", 7946), Map.of("grapevine.node.gossip.seeds[0]", "10.0.0.1:7946"))) {
             assertNull(NodeSettings.readBeside(environment(own, Map.of()), first));
         }

@@ -77,7 +77,7 @@ final class NodeSettings {
     /** @param defaults what the properties can change */
     private NodeConfig read(Consumer<NodeConfigBuilder> defaults) {
         refuseUnknown();
-        NodeConfigBuilder config = NodeConfig.builder(defaultName());
+        NodeConfigBuilder config = NodeConfig.builder(defaultName()).set("gossip.generatedName", !isSet("name"));
         defaults.accept(config);
         boolean hasHttp = false;
         for (Map.Entry<String, String> each : ConfigReader.fields().entrySet()) {
