@@ -99,6 +99,7 @@ public final class Trial {
             List<Chore> chores = new ArrayList<>(List.of(libraries));
             chores.add(new Races(nodes, credentials, keys.plain(), judges, new SplittableRandom(plan.seed())));
             chores.add(new Retries(nodes, credentials, keys, judges.retries(), new SplittableRandom(plan.seed())));
+            chores.add(new QuorumRequests(nodes, credentials, keys.plain(), judges.majorities()));
             if (backups != null) {
                 chores.add(new Restores(backups, caller, nodes, keys, judges.restored(), new SplittableRandom(plan.seed())));
             }
