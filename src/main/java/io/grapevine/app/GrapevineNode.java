@@ -25,6 +25,7 @@ import io.grapevine.config.DiskConfig;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.disk.ProcessLock;
+import io.grapevine.disk.RosterSaver;
 import io.grapevine.disk.SnapshotCounters;
 import io.grapevine.disk.Snapshots;
 import io.grapevine.driver.EventLog;
@@ -62,6 +63,8 @@ public final class GrapevineNode {
     private static final long DRAIN_MILLIS = 10_000;
     /** How long the node spreads the message that it leaves, before it closes the socket. */
     private static final long LEAVE_MILLIS = 250;
+    /** How long a stopping node waits for the last save of its roster. */
+    private static final long ROSTER_MILLIS = 2_000;
     /** The time from the start of the shutdown until the last snapshot has to be written. Less than {@code NodeGroup} waits. */
     private static final long STOP_MILLIS = 18_000;
 
@@ -78,6 +81,7 @@ public final class GrapevineNode {
     private final ClientPorts ports;
     private final GossipVerticle gossip;
     private final @Nullable Snapshots snapshots;
+    private final @Nullable RosterSaver rosterSaver;
     private final Cluster cluster;
     private final Reloader reloader;
     private final NodeChecks checks;
@@ -133,6 +137,7 @@ public final class GrapevineNode {
         this.snapshots = kept == null || lock == null
                 ? null
                 : new Snapshots(vertx, driver, parts.snapshotSection(), PartSettings.snapshots(config, kept), lock, disk);
+        this.rosterSaver = kept == null ? null : new RosterSaver(driver, PartSettings.snapshots(config, kept));
         this.cluster = new Cluster(driver, config.gossip().connect(), snapshots == null ? () -> SnapshotStatus.NONE : snapshots::status,
                 snapshots == null ? Cluster.NO_SAVE : snapshots::save);
         this.reloader =
@@ -222,6 +227,9 @@ public final class GrapevineNode {
     private Future<GrapevineNode> startServing() {
         Administration administration = new Administration(vertx, driver, config.cluster(), parts.raftGroup(),
                 parts.snapshotSection(), core.peers(), checks);
+        if (rosterSaver != null && snapshots != null) {
+            rosterSaver.start(snapshots);
+        }
         checks.start();
         addressWatch.watch();
         driver.trackStaleness();
@@ -295,8 +303,16 @@ public final class GrapevineNode {
                     driver.run(Node::leave);
                     return told ? vertx.timer(LEAVE_MILLIS, TimeUnit.MILLISECONDS) : Future.succeededFuture();
                 })
+                .eventually(this::endRosterSaver)
                 .eventually(() -> lastSnapshot(beganNanos))
                 .eventually(this::end);
+    }
+
+    private Future<Void> endRosterSaver() {
+        RosterSaver saver = rosterSaver;
+        return saver == null
+                ? Future.succeededFuture()
+                : waitUntil(saver::tryClose, ROSTER_MILLIS).andThen(waited -> saver.close());
     }
 
     private Future<Void> lastSnapshot(long beganNanos) {
@@ -312,6 +328,7 @@ public final class GrapevineNode {
         }
         stopping = true;
         return ports.close()
+                .eventually(this::endRosterSaver)
                 .eventually(() -> snapshots == null ? Future.succeededFuture() : snapshots.close())
                 .eventually(this::end);
     }

@@ -9,14 +9,18 @@ import io.grapevine.config.GossipConfig;
 import io.grapevine.config.HttpConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.Secret;
+import io.grapevine.config.StrongConfig;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.disk.SnapshotSettings;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.EvictionMode;
+import io.grapevine.roster.RosterSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** What the config of a node says, as the settings of its parts, none of which knows the config. */
 public final class PartSettings {
@@ -44,9 +48,19 @@ public final class PartSettings {
                 gossip.joinTimeout().toNanos(),
                 gossip.maxClockDrift().toMillis(),
                 gossip.maxDatagramBytes(),
-                config.cache().maxBytes()).withVoters(upgradeVoters(config)).withServices(traits)
+                config.cache().maxBytes()).withVoters(upgradeVoters(config))
+                .withServices(traits | (gossip.generatedName() ? MemberTraits.GENERATED_NAME : 0))
+                .withRoster(roster(config))
                 .withEviction(eviction(config.cache()))
                 .withBootstrapExpect(gossip.bootstrapExpect() == null ? 0 : gossip.bootstrapExpect());
+    }
+
+    static RosterSettings roster(NodeConfig config) {
+        Duration forgetAfter = config.gossip().forgetAfter();
+        StrongConfig strong = config.effectiveStrong();
+        boolean declaresPeers = Objects.requireNonNullElse(strong.initialNodes(), 1) > 1 || strong.voters().size() > 1;
+        return new RosterSettings(forgetAfter == null ? RosterSettings.NEVER : forgetAfter.toNanos(),
+                declaresPeers && config.gossip().bootstrapExpect() == null);
     }
 
     static EvictionMode eviction(CacheConfig config) {

@@ -19,7 +19,7 @@ public final class DiskSurvey {
     private DiskSurvey() {}
 
     /**
-     * Identifies the snapshot that a node would load. Damaged files are left to the loaders, which report them.
+     * Identifies the snapshot and the roster that a node would load. The loaders report damaged files.
      *
      * @throws AccessDeniedException if this user may not read one of the files
      */
@@ -30,6 +30,7 @@ public final class DiskSurvey {
                 addUnlessDamaged(found, file, SnapshotReader::identify);
             }
         }
+        addUnlessDamaged(found, directory.resolve(node + RosterFile.SUFFIX), RosterFile::identify);
         return found;
     }
 

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +49,7 @@ public final class SnapshotFiles {
      * The newest file from before this run, if it may be valid but could not be loaded. It is kept until the run ends.
      */
     private @Nullable Path spared;
+    private Consumer<Path> beforePublish = file -> {};
 
     public SnapshotFiles(Path directory, String name) {
         this.directory = directory;
@@ -81,6 +83,11 @@ public final class SnapshotFiles {
     /** A backup whose strong keys the cluster has not restored yet. */
     public Path restoring() {
         return withSuffix(".restoring");
+    }
+
+    /** Sets a listener that gets each finished snapshot while it still has its temporary name. */
+    void beforePublish(Consumer<Path> listener) {
+        beforePublish = listener;
     }
 
     /** The file for the snapshot that is being written. */
@@ -193,6 +200,7 @@ public final class SnapshotFiles {
         List<Generation> before = generations();
         long next = before.isEmpty() ? 1 : before.get(0).number + 1;
         Path file = directory.resolve(name + "." + next + ".snapshot");
+        beforePublish.accept(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         published = file;
         // If the newest file was skipped and removed, the new one gets the same name.

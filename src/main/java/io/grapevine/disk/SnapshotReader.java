@@ -1,5 +1,6 @@
 package io.grapevine.disk;
 
+import com.google.common.hash.Hashing;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.End;
@@ -142,6 +143,16 @@ public final class SnapshotReader implements Closeable {
             return FileIdentity.ofLaterRelease(file, String.valueOf(e.getMessage()));
         } catch (InvalidSnapshotException e) {
             return e.isDamaged() ? identity : FileIdentity.ofLaterRelease(file, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** A checksum of the first block, which tells snapshots apart. Null if the beginning of the file is invalid. */
+    static @Nullable Integer fingerprint(Path file) throws IOException {
+        try (SnapshotReader input = new SnapshotReader(file, PEEK_BYTES)) {
+            byte[] head = input.bodyOfNewKind(new BitSet());
+            return head == null ? null : Hashing.crc32c().hashBytes(head).asInt();
+        } catch (InvalidSnapshotException e) {
+            return null;
         }
     }
 

@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
@@ -18,6 +19,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,6 +117,11 @@ public final class Snapshots {
         }
         driver.run((node, now) -> node.onRestoring());
         return run(this::loadNow);
+    }
+
+    /** As {@link SnapshotFiles#beforePublish}. To be called before {@link #load}. */
+    void beforePublish(Consumer<Path> listener) {
+        generations.beforePublish(listener);
     }
 
     private void loadNow() {

@@ -32,6 +32,8 @@
  *     runs.
  * <li>{@code NAME.snapshot.own} marks the snapshots as the node's own. Without it, one with strong keys is treated as a
  *     backup.
+ * <li>{@code NAME.roster} has the roster ({@code RosterFile}). It gets the suffix {@code .tmp} while it is written, and
+ *     {@code .damaged} or {@code .outdated} if it cannot be used.
  * <li>{@code NAME.strong} is the directory of the Raft log, and {@code NAME.abandoned.N} has strong keys that were set
  *     aside.
  * </ul>

@@ -113,7 +113,7 @@ final class ForeignFilesTest {
         stoppedNode().close();
         for (String suffix : List.of(".snapshot", ".state")) {
             for (Path file : files().keySet()) {
-                if (file.toString().endsWith(suffix)) {
+                if (file.toString().endsWith(suffix) || file.endsWith("node-1.roster")) {
                     Files.delete(file);
                 }
             }

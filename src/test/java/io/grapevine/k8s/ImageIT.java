@@ -234,7 +234,7 @@ class ImageIT {
 
     @Test
     void aNodeWhoseMemoryLimitIsTooSmallSaysSo() throws IOException {
-        Manifests manifests = Manifests.of(Manifests.TOP);
+        Manifests manifests = Manifests.of(Manifests.TOP).withShortJoinTimeout();
         ((ObjectNode) manifests.statefulSet().at("/spec/template/spec/containers/0/resources/limits")).put("memory", "200Mi");
         try (PodNetwork network = PodNetwork.make(directory, 1, new Random(2))) {
             Running one = start(network, manifests, 1).get(0);

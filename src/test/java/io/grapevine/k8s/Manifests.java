@@ -72,6 +72,14 @@ final class Manifests {
         return Objects.requireNonNull(byName(statefulSet().at("/spec/template/spec/volumes")).get(PodTemplate.CONFIG)).at("/configMap/name").textValue();
     }
 
+    /** Shortens the time for which a pod waits if it finds only itself. */
+    Manifests withShortJoinTimeout() {
+        ObjectNode data = (ObjectNode) one("ConfigMap", configName()).get("data");
+        String config = data.get("node.json").textValue();
+        data.put("node.json", config.replace("\"joinTimeout\": \"30s\"", "\"joinTimeout\": \"3s\""));
+        return this;
+    }
+
     /** Returns the pod template of the StatefulSet. */
     PodTemplate pod() {
         return new PodTemplate(this);

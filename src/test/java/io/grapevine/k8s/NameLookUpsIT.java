@@ -27,7 +27,8 @@ class NameLookUpsIT {
     void addressesAndFailedLookupsAreNotCachedForLong() {
         Required.orSkip("look-ups of names", "grapevine.k8s.required", PodNetwork.missing());
         try (PodNetwork network = PodNetwork.make(directory, 1, new Random(1));
-                PodSet shop = new PodSet(directory, network, Manifests.of(Manifests.TOP), "shop", Map.of())) {
+                PodSet shop = new PodSet(directory, network, Manifests.of(Manifests.TOP).withShortJoinTimeout(),
+                        "shop", Map.of())) {
             Pod pod = shop.create(0);
             network.names().publish(shop.serviceName(), List.of());
             await().atMost(Patience.TIME).until(() -> pod.client().ready() != 0);

@@ -19,7 +19,8 @@ class StatefulSetNamesIT extends StatefulSetStory {
         Pod gone = pods.get(2);
         shop.lose(gone);
         // A set with the same Secret and the same name in another namespace.
-        try (PodSet bank = new PodSet(directory, network, Manifests.of(Manifests.TOP), "bank", SECRET)) {
+        try (PodSet bank = new PodSet(directory, network, Manifests.of(Manifests.TOP).withShortJoinTimeout(),
+                "bank", SECRET)) {
             Pod stranger = bank.create(2, gone.address());
             assertThat(stranger.name()).isEqualTo(gone.name());
             awaitReady(stranger);

@@ -3,7 +3,6 @@ package io.grapevine.k8s;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.grapevine.testkit.Patience;
 import java.time.Duration;
 import java.util.List;
@@ -37,10 +36,7 @@ class StatefulSetRollOutIT extends StatefulSetStory {
     /** Ready, it would be alone behind the Service, and empty; the next pod would be replaced, until nobody has the entries. */
     @Test
     void aRollOutWithoutDnsStopsAtTheFirstPod() {
-        Manifests manifests = Manifests.of(Manifests.TOP);
-        ObjectNode data = (ObjectNode) manifests.one("ConfigMap", manifests.configName()).get("data");
-        data.put("node.json", data.get("node.json").textValue().replace("\"joinTimeout\": \"30s\"", "\"joinTimeout\": \"3s\""));
-        shop.apply(manifests);
+        shop.apply(Manifests.of(Manifests.TOP).withShortJoinTimeout());
         List<Pod> pods = shop.createAll(shop.replicas());
         awaitSettled(shop);
         put(pods.get(0).client(), "key-");
