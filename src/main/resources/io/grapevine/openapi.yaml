@@ -2033,6 +2033,7 @@ components:
       properties:
         self: {$ref: '#/components/schemas/Self'}
         members: {type: array, items: {$ref: '#/components/schemas/Member'}}
+        roster: {$ref: '#/components/schemas/Roster'}
         digest: {type: string, description: Equal on nodes that hold the same entries.}
         queues: {type: array, items: {$ref: '#/components/schemas/PeerQueue'}}
         sources: {type: array, items: {$ref: '#/components/schemas/SourceStatus'}}
@@ -2095,6 +2096,34 @@ components:
         roundTripSeconds: {type: [number, 'null'], format: double}
         behind: {anyOf: [{$ref: '#/components/schemas/Lag'}, {type: 'null'}]}
         goneSeconds: {type: integer, format: int64, description: For how long it has been dead or gone.}
+    Roster:
+      type: object
+      description: Who counts for a majority, and who may hold data, as the responding node knows it.
+      required: [majority, retainedBytes, names]
+      properties:
+        majority: {type: boolean, description: Whether the members that this node reaches are a majority.}
+        retainedBytes:
+          type: integer
+          format: int64
+          description: The memory of expired values that this node keeps because another one may have renewed them.
+        names: {type: array, items: {$ref: '#/components/schemas/RosterName'}}
+    RosterName:
+      type: object
+      required: [name, seat, run, presence, counts, votes, reachable, absent, command]
+      properties:
+        name: {type: string}
+        seat: {type: string, description: '`out`, `joining`, `in` or `leaving`.'}
+        run: {type: string, description: '`running` (also after a crash), `stopped` or `returning`.'}
+        presence:
+          type: string
+          description: '`present`, `lost`, `disconnected`, `empty` (stopped without a disk) or `forgotten`.'
+        counts: {type: boolean, description: Whether it counts against a side of a partition that lacks it.}
+        votes: {type: boolean, description: Whether it also counts for the side that it is on.}
+        reachable: {type: boolean}
+        absent: {type: boolean, description: Whether it is unreachable and may hold data.}
+        command:
+          type: [string, 'null']
+          description: What to run if the member is gone for good. Null if no command is needed.
     Lag:
       type: object
       description: How many writes a member lacks, and for how long it has lacked the oldest.
@@ -2224,6 +2253,7 @@ components:
       properties:
         nodes: {type: integer}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}}
+        roster: {$ref: '#/components/schemas/Roster'}
         memory:
           type: array
           description: How the nodes divide their memory.

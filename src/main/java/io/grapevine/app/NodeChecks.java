@@ -192,7 +192,10 @@ final class NodeChecks implements LocalNode {
         String raise = "raise " + deployment.memorySetting() + " and " + deployment.howToReload();
         MemoryGuard memory = keys.driver().call((node, now) -> node.memoryGuard());
         if (memory.retainsForAbsentMember()) {
-            findings.add(finding(Check.ABSENT_MEMBER, memory.describeAbsence(), memory.absenceAdvice()));
+            findings.add(finding(Check.ABSENT_MEMBER, memory.describeAbsence(), cluster.roster().healsByItself()
+                    ? "No command is needed: the memory is freed when the member returns, or after gossip.forgetAfter."
+                            + " 'grapevine forget NAME' frees it sooner."
+                    : memory.absenceAdvice()));
         }
         if (new WriteAdmission(keys, false).isFull()) {
             String problem = "Writes are refused: the entries have reached " + limit

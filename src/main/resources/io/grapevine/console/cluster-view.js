@@ -6,6 +6,7 @@ import {Happenings} from './happenings.js';
 import {bytes, count, counted, decimal, duration, names} from './format.js';
 import {addressOf, headline, isInStep, isLiving, stateOf, worry} from './node-state.js';
 import {Reports} from './reports.js';
+import {Roster} from './roster.js';
 import {Vine} from './vine.js';
 import {Contention} from './contention.js';
 import {Voters} from './voters.js';
@@ -40,6 +41,7 @@ export function open(root, {access, members, feed, load}) {
       h('div', {class: 'row'}, h('h2', {id: 'members'}, 'Nodes'), access.may('admin') && connection),
       h('div', {class: 'scroll'}, h('table', {class: 'listed'},
           h('thead', null, h('tr', null, NODE_COLUMNS.map(name => h('th', {scope: 'col'}, name)), h('th', null, h('span', {class: 'unseen'}, 'Actions')))), rows)), rest, outcome);
+  const roster = new Roster();
   const voters = new Voters();
   const contention = new Contention();
   const sourceRows = h('tbody');
@@ -59,7 +61,8 @@ export function open(root, {access, members, feed, load}) {
     }
     if (!stage.isConnected) {
       side.replaceChildren(...sideOf(form, happenings, members.self.entries <= MOST_TRIAL_ENTRIES));
-      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, voters.element, contention.element, sources);
+      root.replaceChildren(h('div', {class: 'headline'}, title, lede), figures.element, stage, table, roster.element,
+          voters.element, contention.element, sources);
     }
     const {self} = members;
     const nodes = members.problem ? members.nodes.map(node => ({...node, isUnknown: true})) : members.nodes;
@@ -84,6 +87,7 @@ export function open(root, {access, members, feed, load}) {
       const isGone = node.state === 'left' || node.state === 'dead' && self.stale !== 'isolated';
       row.querySelector('button').hidden = !access.may('admin') || node.isUnknown || !isGone;
     });
+    roster.update(members.problem ? null : members.roster);
     voters.update(members.problem ? null : members.strong);
     contention.update(members.contention);
     sources.hidden = members.sources.length === 0;

@@ -22,6 +22,8 @@ export class Members extends EventTarget {
   self = null;
   /** What this node does with each source of its config. */
   sources = [];
+  /** Who counts for a majority, and who is absent; null if the node does not say. */
+  roster = null;
   /** The leader and the voters of strong keys; null if there are no such keys. */
   strong = null;
   /** Merged keys that two nodes have used with commands that need one order. */
@@ -93,6 +95,7 @@ export class Members extends EventTarget {
     this.#known = byName;
     this.self = view.self;
     this.sources = view.sources ?? [];
+    this.roster = view.roster ?? null;
     this.strong = view.strong ?? null;
     this.contention = view.contention ?? [];
     return news;

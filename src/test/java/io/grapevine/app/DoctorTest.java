@@ -34,6 +34,7 @@ final class DoctorTest {
     private static void expectHealth(OperatedCluster cluster, String nodes) {
         soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor"))
                 .matches("0 Checked " + nodes + ", and found no problems\\.\n"
+                        + "Counted for a majority: node-1.*\n"
                         + "(Memory \\(node-.*\\): .*the heap has \\d+ MiB, of which entries may take \\d+.*\n)+"));
     }
 

@@ -559,6 +559,8 @@ class ConsoleIT {
             tab.awaitText("wrote meanwhile");
         }
         assertThat(tab.text()).contains("node-2 is dead", "node-2 was declared dead", "Forget");
+        tab.awaitText("node-2\tabsent (unreachable)\tyes\tgrapevine forget node-2");
+        assertThat(tab.text()).contains("Counted for a majority: node-1, node-2 and node-3. This node keeps");
         Patience.soon().until(() -> cluster.client(0).cluster().findPath("goneSeconds").asInt() >= 3);
         tab.evaluate("location.reload()");
         tab.awaitText("node-2 was declared dead");

@@ -6,6 +6,7 @@ import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Readiness;
+import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberState;
 import java.io.IOException;
@@ -61,6 +62,10 @@ public final class Cluster {
     /** This node, and what it knows of the other members. */
     public ClusterView view() {
         return driver.call((node, now) -> node.view(now));
+    }
+
+    public RosterReport roster() {
+        return driver.call((node, now) -> new RosterReport(node));
     }
 
     /** How long a message to each other member and its answer take. Members that were not yet measured are missing. */

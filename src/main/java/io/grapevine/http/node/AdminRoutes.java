@@ -79,7 +79,7 @@ public final class AdminRoutes {
 
     private void viewCluster(HttpExchange exchange) {
         byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(), cluster.staleness(),
-                routes.clusterFields());
+                cluster.roster(), routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 

@@ -5,7 +5,9 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.node.ClusterView;
+import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
+import io.grapevine.ops.admin.RosterJson;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
@@ -32,7 +34,7 @@ final class ClusterJson {
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Staleness staleness, Collection<JsonText.Content> fieldsOfParts) {
+            Staleness staleness, RosterReport roster, Collection<JsonText.Content> fieldsOfParts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             writeSelf(json, view, staleness);
@@ -60,6 +62,8 @@ final class ClusterJson {
             }
             json.writeEndObject();
             writeQueues(json, view);
+            json.writeFieldName("roster");
+            json.writeRawValue(RosterJson.of(roster).encode());
             for (JsonText.Content field : fieldsOfParts) {
                 field.writeTo(json);
             }

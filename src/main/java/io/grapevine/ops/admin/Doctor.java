@@ -2,8 +2,11 @@ package io.grapevine.ops.admin;
 
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.link.MemberRequests.Replies;
+import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.roster.Row;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -15,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -56,14 +60,15 @@ final class Doctor {
         replies.replies().forEach((name, reply) -> reports.put(name, NodeReport.fromJson(reply.body())));
         List<Finding> findings = new ArrayList<>();
         reports.values().forEach(report -> findings.addAll(report.findings()));
-        checkMembers(replies, udpBlocked, findings);
+        RosterReport roster = driver.call((node, now) -> new RosterReport(node));
+        checkMembers(replies, roster, udpBlocked, findings);
         strong.examine(findings);
         MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),
                 driver.call((node, now) -> node.members().count()), strong.voters(), findings);
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
         checkClocks(replies.replies(), findings);
-        return new Diagnosis(reports.size(), merged(findings), nodesByValue(reports, NodeReport::memory));
+        return new Diagnosis(reports.size(), merged(findings), nodesByValue(reports, NodeReport::memory), roster);
     }
 
     /** Makes one finding of those that several nodes have in the same words, and sorts all by their urgency. */
@@ -77,26 +82,22 @@ final class Doctor {
                 .sorted(Comparator.comparingInt(one -> order.indexOf(one.code()))).toList();
     }
 
-    private void checkMembers(Replies<MemberCalls.Reply> replies, List<String> udpBlocked, List<Finding> findings) {
+    private void checkMembers(Replies<MemberCalls.Reply> replies, RosterReport roster, List<String> udpBlocked,
+            List<Finding> findings) {
         if (!udpBlocked.isEmpty()) {
             findings.add(new Finding(Check.UDP_BLOCKED, udpBlocked,
                     "The node answers " + driver.name() + " over TCP but not over UDP, so they do not replicate.",
                     "Open the gossip port for UDP in both directions, in firewalls and network policies."
                             + " If the node or the network has only just come back, check again in 30 s."));
         }
-        List<String> dead = driver.call((node, now) -> node.members().dead().stream().map(MemberRecord::name)
-                .filter(name -> !udpBlocked.contains(name)).toList());
+        List<String> dead = downMembers(roster).stream().filter(name -> !udpBlocked.contains(name)).toList();
         boolean isIsolated = driver.staleness().at(driver.nanos()) == Staleness.ISOLATED;
         String orIsolated = " Or " + driver.name() + " is the isolated one: it reaches no majority, and may be stale.";
         if (!dead.isEmpty()) {
-            // No member can be forgotten while strong keys have no leader.
-            String when = strong.lacksLeader() ? " once strong keys have a leader" : "";
-            String replace = dead.stream().limit(MAX_NAMED).map(name -> Finding.howToReplace(name, local.namedVoters()))
-                    .collect(Collectors.joining(", "));
             findings.add(new Finding(Check.MEMBER_DOWN, dead,
                     "The node has crashed, or is cut off from the network." + (isIsolated ? orIsolated : ""),
                     (isIsolated ? "First run 'grapevine doctor' at that node. If it is down, start" : "Start")
-                            + " it again. If it is gone for good, " + replace + when + "."));
+                            + " it again. If it is gone for good, " + howToRemove(dead, roster) + "."));
         }
         List<String> silent = replies.silent().stream().filter(name -> !dead.contains(name)).toList();
         if (!silent.isEmpty()) {
@@ -104,6 +105,36 @@ final class Doctor {
                     + (isIsolated ? orIsolated : ""),
                     "Check that it is running, and that its gossip port is open for TCP as well as UDP."));
         }
+    }
+
+    /** Includes members that only the roster knows. A generated name never returns, so it matters only with a seat. */
+    private Set<String> downMembers(RosterReport roster) {
+        Set<String> names = new TreeSet<>();
+        driver.run((node, now) -> node.members().dead().stream()
+                .filter(member -> !member.can(MemberTraits.GENERATED_NAME))
+                .filter(member -> roster.rows().isEmpty() || roster.row(member.name()) != null)
+                .map(MemberRecord::name).forEach(names::add));
+        roster.rows().stream().filter(roster::isDown).map(Row::name).forEach(names::add);
+        return names;
+    }
+
+    private String howToRemove(List<String> names, RosterReport roster) {
+        List<String> steps = new ArrayList<>();
+        for (String name : names) {
+            Row row = roster.row(name);
+            String command = row == null ? null : roster.command(row);
+            if (local.namedVoters().contains(name)) {
+                steps.add(Finding.howToReplace(name, local.namedVoters()));
+            } else if (command != null) {
+                steps.add("run '" + command + "'");
+            }
+        }
+        if (steps.isEmpty()) {
+            return "no command is needed, because a majority removes it from the roster";
+        }
+        // No member can be forgotten while strong keys have no leader.
+        return steps.stream().limit(MAX_NAMED).collect(Collectors.joining(", "))
+                + (strong.lacksLeader() ? " once strong keys have a leader" : "");
     }
 
     private static void checkVersions(Map<String, NodeReport> reports, Set<String> outdated, List<Finding> findings) {

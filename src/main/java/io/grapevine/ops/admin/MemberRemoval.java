@@ -3,6 +3,7 @@ package io.grapevine.ops.admin;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.link.MemberRequests.Replies;
 import io.grapevine.node.Node;
+import io.grapevine.node.RosterReport;
 import io.grapevine.ops.admin.RefusedOperationException.Category;
 import io.grapevine.protocol.MemberRecord;
 import io.vertx.core.Future;
@@ -50,7 +51,7 @@ final class MemberRemoval {
         MemberRecord member = find(name);
         boolean isSeed = member != null && driver.<Boolean>call((node, now) -> node.members().isMissingSeed(now, member.gossip()));
         boolean isAbsent = driver.<Boolean>call((node, now) -> node.roster().isAbsent(name));
-        return new JsonObject().put("known", member != null || isVoter(name) || isAbsent)
+        return new JsonObject().put("known", member != null || isVoter(name) || roster().row(name) != null)
                 .put("alive", isAlive(name)).put("seed", isSeed).put("absent", isAbsent)
                 .put("namedVoter", local.namedVoters().contains(name));
     }
@@ -70,6 +71,10 @@ final class MemberRemoval {
 
     private @Nullable MemberRecord find(String name) {
         return driver.call(Node::view).members().stream().filter(member -> member.name().equals(name)).findFirst().orElse(null);
+    }
+
+    private RosterReport roster() {
+        return driver.call((node, now) -> new RosterReport(node));
     }
 
     private boolean isAlive(String name) {
@@ -119,10 +124,13 @@ final class MemberRemoval {
             throw conflict("strong keys have no leader, so " + name + " may have writes that the others lack."
                     + " Start the missing nodes. Only if they are lost for good, run 'grapevine voters recover' first");
         }
-        int livingCount = driver.call((node, now) -> node.members().living().size());
-        int memberCount = driver.call((node, now) -> node.members().count());
-        if (2 * livingCount < memberCount && !isForced) {
-            throw conflict("this node reaches only " + livingCount + " of " + memberCount + " members, so it may be the one that is cut off. If the others"
+        RosterReport roster = roster();
+        if (roster.needsForce() && !isForced) {
+            long voteCount = roster.voteCount();
+            String reached = voteCount == 0
+                    ? "no member that votes"
+                    : "only " + voteCount + " of " + (voteCount + roster.missingCount()) + " members";
+            throw conflict("this node reaches " + reached + ", so it may be the one that is cut off. If the others"
                     + " are really gone, repeat with 'grapevine forget --force'");
         }
     }
@@ -144,7 +152,7 @@ final class MemberRemoval {
         if (wasVoter && voters != null) {
             sentences.add("The voters are now " + String.join(", ", voters) + ".");
         }
-        if (voters != null && driver.<Integer>call((node, now) -> node.members().count()) == 2) {
+        if (voters != null && driver.<Integer>call((node, now) -> node.roster().members().size()) == 2) {
             sentences.add("With two nodes, strong keys cannot survive both a failure and a network partition: add a third node.");
         }
         if (wasAbsent) {

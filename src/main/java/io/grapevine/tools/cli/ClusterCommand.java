@@ -32,6 +32,8 @@ final class ClusterCommand extends NodeCommand {
                     member.text("http"), member.text("gossip"), String.join(" ", member.texts("labels")));
         }
         print(table);
+        RosterLines.summary(cluster.get("roster")).forEach(out()::line);
+        RosterLines.advice(cluster.get("roster")).forEach(out()::line);
         StrongLines.of(cluster.get("strong")).forEach(out()::line);
         printContention(cluster.get("contention").items());
         printSources(cluster.get("sources").items());

@@ -38,6 +38,7 @@ final class DoctorCommand extends NodeCommand {
             findings.forEach(this::print);
             out().line("Checked " + Units.count(diagnosis.whole("nodes"), "node") + ", and found "
                     + (findings.isEmpty() ? "no problems" : Units.count(findings.size(), "problem")) + ".");
+            RosterLines.summary(diagnosis.get("roster")).forEach(out()::line);
             for (Json memory : diagnosis.get("memory").items()) {
                 out().line("Memory (" + String.join(", ", memory.texts("nodes")) + "): " + memory.text("shares") + ".");
             }

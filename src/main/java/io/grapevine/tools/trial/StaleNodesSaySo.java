@@ -23,8 +23,13 @@ final class StaleNodesSaySo extends Judge {
         this.troubles = troubles;
     }
 
-    /** Whether a node's view of its cluster obliges it to mark its answers. The previous release marks none. */
+    /** Whether a node's view of its cluster obliges it to mark its answers. */
     static boolean lacksMajority(@Nullable Object view) {
+        Object roster = Json.field(view, "roster");
+        if (roster != null) {
+            return Json.text(roster, "majority").equals("false");
+        }
+        // Releases without a roster count the members that they have seen, and still older ones mark no answers.
         List<String> states = Json.items(view, "members").stream()
                 .map(member -> Json.text(member, "state"))
                 .filter(state -> !state.equals("left"))
@@ -38,7 +43,7 @@ final class StaleNodesSaySo extends Judge {
         checked();
         Long unmarked = unmarkedNanos.remove(node);
         if (unmarked != null && nowNanos - unmarked < CLOSE_NANOS && lacksMajority(view)) {
-            fault(node + " showed at least half of the members as dead, but answered a read without Grapevine-Stale");
+            fault(node + " showed that it has no majority, but answered a read without Grapevine-Stale");
         }
         Object reason = Json.field(Json.field(view, "self"), "stale");
         long since = staleSinceNanos.computeIfAbsent(node, fresh -> nowNanos);

@@ -52,4 +52,13 @@ final class StaleNodesSaySoTest {
         troubles.decide();
         assertThat(judge.verdict().texts()).singleElement().asString().contains("stayed stale (catching-up)");
     }
+
+    @Test
+    void theRosterOverridesTheStatesOfTheMembers() throws IOException {
+        String self = "'stale':null},'roster':{'majority':";
+        assertThat(StaleNodesSaySo.lacksMajority(view(self + true, "dead", "dead")))
+                .isFalse();
+        assertThat(StaleNodesSaySo.lacksMajority(view(self + false, "alive", "alive")))
+                .isTrue();
+    }
 }

@@ -1,0 +1,110 @@
+package io.grapevine.node;
+
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.roster.Roster;
+import io.grapevine.roster.RosterSettings;
+import io.grapevine.roster.Row;
+import io.grapevine.roster.Row.Presence;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** One node's roster at one moment, as operators see it: who counts, who is absent, and what to do. Immutable. */
+public final class RosterReport {
+
+    private final List<Row> rows;
+    private final Set<String> living;
+    private final boolean isConnected;
+    private final boolean hasMajority;
+    private final boolean forgetsByItself;
+    private final long retainedBytes;
+
+    /** The caller holds the node's lock. */
+    public RosterReport(Node node) {
+        rows = node.roster().rows().stream()
+                .filter(row -> row.isSeated() || row.mayHoldData())
+                .toList();
+        living =
+                node.members().living().stream().map(MemberRecord::name).collect(Collectors.toCollection(TreeSet::new));
+        isConnected = node.connected();
+        hasMajority = node.roster().reachesMajority();
+        forgetsByItself = node.settings().roster().forgetAfterNanos() != RosterSettings.NEVER;
+        retainedBytes = node.map().expiry().retained().bytes();
+    }
+
+    /** The names that have a seat or may hold data, sorted. */
+    public List<Row> rows() {
+        return rows;
+    }
+
+    public @Nullable Row row(String name) {
+        return rows.stream().filter(row -> row.name().equals(name)).findFirst().orElse(null);
+    }
+
+    public boolean hasMajority() {
+        return hasMajority;
+    }
+
+    /** The memory of the expired values that this node keeps because another one may have renewed them. */
+    public long retainedBytes() {
+        return retainedBytes;
+    }
+
+    /** How many living names vote for this node's side. */
+    public long voteCount() {
+        return count(row -> row.votes() && isLiving(row));
+    }
+
+    /** How many names count against this node's side. */
+    public long missingCount() {
+        return count(row -> row.counts() && !isLiving(row));
+    }
+
+    /** Whether the unreachable members may be a majority. With exactly half of the votes, they are not. */
+    public boolean needsForce() {
+        return !hasMajority && (voteCount() == 0 || voteCount() < missingCount());
+    }
+
+    public boolean isLiving(Row row) {
+        return living.contains(row.name());
+    }
+
+    /** Whether a member is unreachable although majorities need it, and nobody has disconnected it on purpose. */
+    public boolean isDown(Row row) {
+        boolean isNeeded = hasMajority ? row.counts() && !row.isForgotten() : needsOperator(row);
+        return isConnected && isNeeded && !isLiving(row) && row.presence() != Presence.DISCONNECTED;
+    }
+
+    public boolean isAbsent(Row row) {
+        return row.mayHoldData() && !isLiving(row);
+    }
+
+    /** What an operator has to run if a member is gone for good. Null if the cluster needs no help with it. */
+    public @Nullable String command(Row row) {
+        return isConnected && !isLiving(row) && needsOperator(row)
+                ? "grapevine forget " + (needsForce() ? "--force " : "") + row.name()
+                : null;
+    }
+
+    /** Whether all absences end without an operator. */
+    public boolean healsByItself() {
+        return hasMajority && rows.stream().allMatch(row -> command(row) == null);
+    }
+
+    private boolean needsOperator(Row row) {
+        if (!hasMajority) {
+            return row.counts() || row.isSeated() && missingCount() == 0;
+        }
+        boolean keepsItsVote =
+                row.counts() && count(other -> other.isSeated() && !other.isForgotten()) <= Roster.MIN_SEATS;
+        boolean staysAbsent = row.presence() == Presence.DISCONNECTED || row.mayHoldData() && !forgetsByItself;
+        return !row.isForgotten() && (keepsItsVote || staysAbsent);
+    }
+
+    private long count(Predicate<Row> condition) {
+        return rows.stream().filter(condition).count();
+    }
+}
