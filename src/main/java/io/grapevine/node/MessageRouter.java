@@ -22,6 +22,7 @@ import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.MemberQueries;
 import io.grapevine.replication.Replication;
 import io.grapevine.roster.RosterKeeper;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,7 +103,7 @@ final class MessageRouter {
         followClock(now, envelope, wallMillis);
         for (NodeMessage message : envelope.messages()) {
             if (message instanceof RosterMessage ofRoster && !own) {
-                apply(message, () -> roster.onMessage(now, envelope.sender(), ofRoster));
+                apply(message, () -> onRoster(now, envelope.sender(), ofRoster));
             }
         }
         for (NodeMessage message : envelope.messages()) {
@@ -194,7 +195,7 @@ final class MessageRouter {
                 if (message instanceof FullState state) {
                     streams.onFullState(now, stream, envelope, state);
                 } else if (message instanceof RosterMessage ofRoster) {
-                    roster.onMessage(now, envelope.sender(), ofRoster);
+                    onRoster(now, envelope.sender(), ofRoster);
                     streams.close(stream);
                 } else if (message instanceof PathMessage ofPath && ofPath.type() == PathMessage.Type.TUNNEL) {
                     tunnels.onAccepted(stream);
@@ -207,6 +208,14 @@ final class MessageRouter {
     }
 
     // ---- both
+
+    private void onRoster(Now now, Origin sender, RosterMessage message) {
+        try {
+            roster.onMessage(now, sender, message);
+        } catch (IOException e) {
+            counters.malformed++;
+        }
+    }
 
     /**
      * Follows the clock of a member, and of any sender that tells this node about writes: the node's next write has to

@@ -540,7 +540,7 @@ public final class Node {
             upkeep.onMemberLost(now);
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));
-            roster.onPeer();
+            roster.onPeer(now, peer);
         }
         staleness.onMembersChanged();
     }

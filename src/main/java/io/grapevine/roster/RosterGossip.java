@@ -8,7 +8,6 @@ import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.RosterMessage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -93,14 +92,15 @@ final class RosterGossip {
         roster = next;
     }
 
-    void onMessage(Now now, MemberRecord sender, RosterMessage message) {
+    void onMessage(Now now, MemberRecord sender, RosterMessage message) throws IOException {
         long digest = message.digest();
+        if (message.type() == RosterMessage.Type.STATE && !mergedDigests.contains(digest)) {
+            merge(Roster.decode(message.rosterBytes()));
+        }
         Peer peer = peer(sender);
         peer.digest = digest;
         peer.reportedNanos = now.nanos();
-        if (message.type() == RosterMessage.Type.STATE && !mergedDigests.contains(digest)) {
-            merge(decode(message));
-        } else if (message.type() == RosterMessage.Type.SYNCED) {
+        if (message.type() == RosterMessage.Type.SYNCED) {
             peer.syncedDigest = digest;
         } else if (message.type() == RosterMessage.Type.QUERY) {
             askers.add(sender.origin());
@@ -155,7 +155,8 @@ final class RosterGossip {
             if (member != null && peer(member).digest != saved.digest()) {
                 sendState(now, member);
             } else if (member != null) {
-                RosterMessage.Type type = isSaved() && isSynced.getAsBoolean() ? RosterMessage.Type.SYNCED : RosterMessage.Type.REPORT;
+                RosterMessage.Type type =
+                        isSaved() && isSynced.getAsBoolean() ? RosterMessage.Type.SYNCED : RosterMessage.Type.REPORT;
                 send(member, new RosterMessage(type, saved.digest()));
             }
         }
@@ -209,14 +210,6 @@ final class RosterGossip {
     }
 
     // ---- steps
-
-    private static Roster decode(RosterMessage state) {
-        try {
-            return Roster.decode(state.rosterBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     private void merge(Roster other) {
         Roster merged = roster.merge(other);

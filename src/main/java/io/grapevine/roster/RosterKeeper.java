@@ -12,6 +12,7 @@ import io.grapevine.protocol.RosterMessage;
 import io.grapevine.roster.Row.Presence;
 import io.grapevine.roster.Row.Run;
 import io.grapevine.roster.Row.Seat;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -93,7 +94,8 @@ public final class RosterKeeper {
         gossip.onSaved(now);
     }
 
-    public void onMessage(Now now, Origin sender, RosterMessage message) {
+    /** @throws IOException if the message has a malformed roster. It then changes nothing */
+    public void onMessage(Now now, Origin sender, RosterMessage message) throws IOException {
         MemberRecord member = membership.member(sender);
         if (member != null && !previous.isOld(member)) {
             gossip.onMessage(now, member, message);
@@ -101,7 +103,10 @@ public final class RosterKeeper {
     }
 
     /** A peer has joined, or its record has changed. */
-    public void onPeer() {
+    public void onPeer(Now now, MemberRecord peer) {
+        if (membership.peerCount() <= RosterGossip.MAX_DIRECT && peer.traits() != null && !gossip.hasRosterOf(peer)) {
+            gossip.ask(now, peer);
+        }
         hasNews = true;
     }
 

@@ -29,7 +29,7 @@ final class ConsistencyMutants {
                 Mutant.ofTest("acks: a remove counts where its number was seen", COPIES, "aRemoveIsHeldWhereTheEntryHasEndedNotWhereItsNumberWasSeen")
                         .edit("replication/CopyQuery.java", "ended ? state == OrMap.State.DEAD : ", ""),
                 Mutant.ofTest("acks: any answer counts", COPIES, "aMemberThatDroppedTheEntryForLackOfMemoryDoesNotCount")
-                        .edit("replication/CopyQuery.java", "state != OrMap.State.UNKNOWN", "answers.containsValue(state)"),
+                        .edit("replication/CopyQuery.java", "state != OrMap.State.UNKNOWN", "true"),
                 Mutant.ofTest("acks: the next run of a node need not have the write", COPIES,
                         "whoWaitsForTheLivingWaitsForThoseThatJoinAndForTheNextRunOfANode")
                         .edit("replication/CopyQuery.java", "!answered.contains(run) || ", ""),
@@ -53,7 +53,6 @@ final class ConsistencyMutants {
                 Mutant.ofTest("session: an entry with a lower timestamp never survived", SESSIONS, "aPutThatSurvivesTheRemoveIsShownThoughItsTimestampIsLower")
                         .edit(CHECK, "return doubt.count() == 1 && queries.isAnswered(doubt);", "return false;"),
                 Mutant.ofTest("session: what the living hold is forgotten", SESSIONS, "whatAllMembersHoldFallsOutOfTheSession")
-                        .edit("replication/MemberQueries.java", "peerTable.size() != memberCount - 1 || ", "")
                         .edit(CHECK, "millis == 0 || isAnyAbsent() ? 0 : ", ""),
                 Mutant.ofTest("session: what all had before a write is what they have now", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
                         .edit("node/MessageRouter.java", "            map.hlc().observeWall(now, wallMillis, envelope.clock());\n", "")

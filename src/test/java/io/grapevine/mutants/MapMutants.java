@@ -157,16 +157,17 @@ final class MapMutants {
                         .edit("crdt/ExpiredEntries.java", "return !entry.isLocal() &&", "return entry.isLocal() &&"),
                 Mutant.ofTest("lapsed dots die while a member is cut off", "node.TouchScenario",
                                 "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
-                        .edit("replication/AbsentReplicas.java", "return !lostNames.isEmpty() || ", "return "),
+                        .edit("replication/ExpiryHorizon.java", "return isAnyAbsent() && ", "return false && "),
                 Mutant.ofTest("lapsed dots die before the exchanges of their round", "node.RenewalLaws", "aSilentMemberDelaysTheEndOfExpiredEntries")
                         .edit("replication/ExpiryRounds.java", "step != Step.IDLE && pending.isEmpty()", "step != Step.IDLE"),
                 Mutant.ofTest("members draw their touches from the same timestamps", "node.TouchScenario",
                                 "allNodesAgreeWhichOfSimultaneousTouchesWins")
                         .edit(CLOCK, "int stride = own.memberCount() | 1;", "int stride = 1;"),
                 Mutant.ofTest("an absent member holds all later writes", "node.RenewalLaws", "aMemberThatNeverReturnsHoldsNoLaterWrites")
-                        .edit("replication/AbsentReplicas.java", "horizon.getOrDefault(dot.origin(), Long.MAX_VALUE)", "Long.MAX_VALUE"),
+                        .edit("replication/ExpiryHorizon.java", "numbers.getOrDefault(dot.origin(), Long.MAX_VALUE)", "Long.MAX_VALUE"),
                 Mutant.ofTest("a new node ends lapsed dots from before its start", "node.RenewalLaws", "aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent")
-                        .edit("replication/AbsentReplicas.java", "inherited.getOrDefault(dot.origin(), 0L)", "0"),
+                        .edit("roster/RosterView.java", "if (isAbsent(row)) {",
+                                "if (isAbsent(row) && membership.recordCount() > membership.peerCount()) {"),
                 Mutant.ofTest("a lapsed entry returns without a later touch", "node.RenewalLaws", "anEntryWhoseTtlWasShortenedDoesNotReturn")
                         .edit(MERGE, "if (version.touch() > lastTouch", "if (version.touch() != lastTouch"),
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")

@@ -35,6 +35,7 @@ final class MutantsLaws {
         all.addAll(ReplicationMutants.all());
         all.addAll(RepairMutants.all());
         all.addAll(MemberMutants.all());
+        all.addAll(RosterMutants.all());
         all.addAll(DiskMutants.all());
         all.addAll(CostMutants.all());
         all.addAll(WireMutants.all());

@@ -38,6 +38,7 @@ final class Nets {
     static final String NAMES = "NAMES";
     static final String STRONG = "STRONG";
     static final String MERGED = "MERGED";
+    static final String MEMBERS = "MEMBERS";
 
     /** How the violation begins if a unit test failed. */
     static final String TOLD_BY_TEST = "the test";

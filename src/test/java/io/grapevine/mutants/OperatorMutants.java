@@ -55,7 +55,7 @@ final class OperatorMutants {
                 scenario(
                                 "a restarted node prunes tokens",
                                 "aRestartedNodeKeepsTheTokenForAnAbsentMemberThatOnlyItsPeersKnow")
-                        .edit(SESSION, " || queries.isAnyMissedByPeer()", ""));
+                        .edit(SESSION, "millis == 0 || isAnyAbsent()", "millis == 0"));
     }
 
     private static Mutant inserted(String name, String file, String after, String bug) {

@@ -184,7 +184,7 @@ final class RepairMutants {
                         .edit(QUORUM, "missingCount + 1)", "Math.min(1, missingCount))"),
                 Mutant.ofTest("the first two that meet after a cut do not wait for the third", "node.RollOutScenario",
                                 "nodesThatHoldNothingWaitForAllWhenACutEnds")
-                        .edit(QUORUM, "missingCount > 0 && now", "missingCount < 0 && now"),
+                        .edit(QUORUM, "isAnyMissing && now", "false && now"),
                 Mutant.ofTest("a node with another secret is ready alone", "node.SecretsScenario", "aNodeThatRestartsWithAnotherSecretIsNotReady")
                         .edit(COMPARISONS, "needed = apart != null || ", "needed = "),
                 Mutant.ofTest("nodes with a new secret are ready while others hold entries", "node.SecretsScenario",

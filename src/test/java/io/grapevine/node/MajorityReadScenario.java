@@ -5,6 +5,7 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Entry;
+import io.grapevine.protocol.MessageKind;
 import io.grapevine.replication.MajorityRead;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -90,13 +91,8 @@ final class MajorityReadScenario {
         members.get(0).put("a", "v");
         cluster.await("all have it", SECOND, cluster::equal);
         cluster.run(20 * SECOND);
-        int[] sent = new int[1];
-        cluster.passage = (from, to, bytes) -> {
-            sent[0] += from == members.get(0) ? 1 : 0;
-            return bytes;
-        };
         assertThat(read(members.get(0), "a")).isEqualTo("v");
-        assertThat(sent[0]).as("datagrams: the two questions, and what an idle node sends").isLessThan(12);
+        assertThat(members.get(0).node().counters().sent(MessageKind.KEY_STATE)).isEqualTo(2);
     }
 
     @Test

@@ -40,7 +40,7 @@ final class RoughRoadScenario {
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void exchangesFinishUnderWritesOnASlowNetwork(int count) {
-        SimulatedCluster cluster = ready(51, count);
+        SimulatedCluster cluster = ready(52, count);
         cluster.minDelay = 45 * MILLI;
         cluster.maxDelay = 55 * MILLI;
         cluster.loss = 0.1;

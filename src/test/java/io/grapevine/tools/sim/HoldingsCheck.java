@@ -21,7 +21,9 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** At most one element for each process that was ever started. */
     private static final Set<String> PROCESSES = Set.of(
-            "AbsentReplicas.horizon", "AbsentReplicas.inherited", "AbsentReplicas.lostNames", "ExpiryRounds.pending", "TouchHandover.transfers",
+            "Absences.since", "Roster.rows", "Roster.seated", "RosterGossip.unmerged",
+            "SeatPlanner.goneSinceNanos", "SeatPlanner.readySinceNanos",
+            "ExpiryHorizon.numbers", "ExpiryRounds.pending", "TouchHandover.transfers",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead", "RequiredExchanges.with",
             "Resync.agreedNanos", "Resync.brokenOffBefore", "Resync.compared",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
@@ -39,7 +41,12 @@ final class HoldingsCheck implements Consumer<Node> {
             "LateChanges.uncovered", "RemovedElements.byKey", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
-            Map.entry("AbsentReplicas.firstNames", 5),
+            Map.entry("ExpiryRounds.absentNames", 5),
+            Map.entry("NodeStreams.rosters", 8),
+            Map.entry("RosterGossip.askers", 0),
+            Map.entry("RosterGossip.mergedDigests", 64),
+            Map.entry("RosterGossip.outgoing", 256),
+            Map.entry("RosterGossip.peers", 254),
             Map.entry("AddressCheck.probers", 3),
             Map.entry("SiblingEvents.ended", 0),
             Map.entry("Admission.refusals", 64),
@@ -71,7 +78,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ClusterClock.readings", 16),
             Map.entry("CopyQueries.questions", 512),
             Map.entry("CopyQueries.waiting", 4_096),
-            Map.entry("DatagramPacker.replies", 64),
+            Map.entry("DatagramPacker.replies", 256),
             Map.entry("DeltaQueue.inFlight", 1_024),
             Map.entry("DeltaReceiver.earlyTouches", 1_024),
             Map.entry("OverdueDeltas.bySequence", 64),
