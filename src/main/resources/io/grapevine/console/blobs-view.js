@@ -5,6 +5,13 @@ import {bytes, counted, duration, printable} from './format.js';
 const PAGE = 100;
 const COLUMNS = ['Key', 'Size', 'Type', 'Ends', ''];
 
+/** Whether the node is known to keep no blobs. A caller who may list nothing is not told. */
+export async function areOff(access) {
+  const [prefix] = access.listed();
+  return prefix !== undefined && getJson(`v1/blobs?${new URLSearchParams({prefix, limit: 1})}`)
+      .then(() => false, refused => refused.status === 404);
+}
+
 /** Large values, which are spread over the nodes in parts. */
 export function open(root, {access}) {
   const rows = h('tbody');

@@ -155,6 +155,9 @@ async function begin() {
   if (hasToken() || !access.may('admin')) {
     showToken();
   }
+  blobs.areOff(access).then(areOff => {
+    document.querySelector('.top nav a[href="#blobs"]').hidden = areOff;
+  });
   members.addEventListener('look', showSelf);
   await members.lookWhileVisible();
   feed.followWhileVisible(access.listed());

@@ -736,6 +736,17 @@ class ConsoleIT {
     }
 
     @Test
+    @Order(18)
+    void aNodeWithoutBlobsHasNoLinkToThem() {
+        try (Cluster plain = Cluster.of(vertx, 1)) {
+            tab.open("http://" + plain.node(0).http() + "/console#cluster");
+            await().atMost(Patience.TIME)
+                    .untilAsserted(() -> assertThat(tab.text()).contains("Locks").doesNotContain("Blobs"));
+            tab.open("about:blank");
+        }
+    }
+
+    @Test
     @Order(19)
     void behindABalancerOnlyTheNamedNodeIsDisconnected() throws IOException {
         try (Cluster pair = Cluster.of(vertx, 2); Relay balancer = new Relay(pair.node(0).http().port())) {
