@@ -4,7 +4,7 @@ FROM eclipse-temurin:25-jre
 COPY target/grapevine.jar bin/grapevine k8s/java.options k8s/rehearse.sh k8s/entrypoint.sh /opt/grapevine/
 COPY target/native/META-INF/native /opt/grapevine/native
 
-# Three nodes under load for a while: what the JVM has learnt of them it knows at each start.
+# Train the AOT cache with three nodes under load, so that containers start and warm up faster.
 ARG REHEARSAL=20s
 RUN sh /opt/grapevine/rehearse.sh $REHEARSAL
 

@@ -1,4 +1,5 @@
-# Who the pods are to the API server: nobody. No token is mounted, and none is needed but in overlays/accounts.
+# The pods do not call the Kubernetes API, so this account has no roles, and its token is not mounted. Only
+# overlays/accounts mounts a token.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

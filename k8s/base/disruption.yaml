@@ -1,4 +1,4 @@
-# Drains take one pod at a time; one that is not ready anyway never holds a drain up.
+# A drain evicts one pod at a time. A pod that is not ready can always be evicted, so it cannot block a drain.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

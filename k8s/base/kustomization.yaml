@@ -6,8 +6,11 @@ resources:
   - services.yaml
   - disruption.yaml
   - statefulset.yaml
-# One config for all pods: what differs between them comes from the pod's own environment. The name of the ConfigMap ends with a hash of it, so applying
-# another config replaces the pods, one by one, and kubectl rollout undo brings the old one back.
+# All pods share node.json, in which ${NAME:-default} reads an environment variable of the pod. Its first block is all
+# that a cluster needs. The rest lets variables turn on optional features (docs/CONFIGURATION.md); an empty value leaves
+# a field at its default.
+# The name of the ConfigMap ends with a hash of the file. So a change of the config starts a rolling update, and
+# `kubectl rollout undo` reverts it.
 configMapGenerator:
   - name: grapevine
     files:
@@ -15,7 +18,7 @@ configMapGenerator:
     options:
       labels:
         app.kubernetes.io/name: grapevine
-# On the objects and the pods, never in a selector, which could not be changed any more.
+# The version labels all objects and pods. Selectors leave it out, because that of a StatefulSet is immutable.
 labels:
   - pairs:
       app.kubernetes.io/version: "0.1.0"

@@ -1,5 +1,5 @@
-# Gossip is among the pods alone; nothing leaves them but gossip and look-ups of names. overlays/accounts adds the API server.
-# The servers of sources in the config need a rule like that, too.
+# Anyone can reach the HTTP port, and only Grapevine pods can reach the gossip port. The pods can connect only to each
+# other and to DNS, so add an egress rule for each upstream server or token issuer in your config.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -21,11 +21,11 @@ spec:
           port: 7946
         - protocol: TCP
           port: 7946
-    # From anywhere: probes, proxies and ingress controllers may call from a node's own network, which no label selects.
+    # HTTP from anywhere, because proxies and ingress controllers may use the host network, which no label selects.
     - ports:
         - protocol: TCP
           port: 8080
-    # Prometheus, in whatever namespace, also where an overlay narrows the rule above.
+    # Prometheus in any namespace, so that it can still scrape the pods if you restrict the rule above.
     - from:
         - namespaceSelector: {}
           podSelector:
@@ -44,7 +44,7 @@ spec:
           port: 7946
         - protocol: TCP
           port: 7946
-    # To anywhere: the name server may be a cache on the node.
+    # DNS at any address, because the resolver may be a cache on the host network.
     - ports:
         - protocol: UDP
           port: 53

@@ -1,4 +1,5 @@
-# Where the pods find each other. Addresses are published before a pod is ready: a pod becomes ready through its peers.
+# The headless Service through which the pods discover each other. It also lists unready pods, because a pod has to
+# reach its peers before it can become ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -20,7 +21,7 @@ spec:
       port: 7946
       targetPort: gossip-tcp
 ---
-# Where clients find any pod that is ready.
+# The Service for clients: http://grapevine:8080.
 apiVersion: v1
 kind: Service
 metadata:

@@ -8,10 +8,10 @@ spec:
   serviceName: grapevine-gossip
   # With volumes, see "Scale" in docs/KUBERNETES.md before you change this.
   replicas: 3
-  # Nodes are equal: none waits for another to start.
+  # Start all pods at once. In order, the first pod could wait for peers that have not been created yet.
   podManagementPolicy: Parallel
-  # A new version goes round pod by pod. Ready means that a pod has compared all it holds with a ready one, so the next
-  # goes only when nothing is lost with it, and when proxies have heard of the one before.
+  # An update replaces one pod at a time. A pod is ready once it has synced with a peer, so no data is lost.
+  # minReadySeconds gives load balancers time to add the new pod before the next one stops.
   updateStrategy:
     type: RollingUpdate
   minReadySeconds: 10
@@ -25,9 +25,9 @@ spec:
     spec:
       serviceAccountName: grapevine
       automountServiceAccountToken: false
-      # Variables for each Service of the namespace: the node asks for none of them.
+      # Otherwise a Service named "redis" would set REDIS_PORT, which node.json reads.
       enableServiceLinks: false
-      # GRAPEVINE_DRAIN and the node's own leave (at most 20 s) fit in, also on a busy machine.
+      # Must cover the preStop hook, GRAPEVINE_DRAIN, and up to 20 s in which the pod hands over its writes.
       terminationGracePeriodSeconds: 45
       securityContext:
         runAsNonRoot: true
@@ -66,7 +66,7 @@ spec:
           image: grapevine:0.1.0
           imagePullPolicy: IfNotPresent
           args: ["run", "/etc/grapevine/node.json"]
-          # The last lines of the log say why a node did not start: `kubectl describe pod` shows them.
+          # If the container fails, `kubectl describe pod` shows the end of its log.
           terminationMessagePolicy: FallbackToLogsOnError
           env:
             - name: POD_NAME
@@ -81,19 +81,19 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            # Without this Secret the cluster's name keeps strays out, and nothing keeps attackers out but the NetworkPolicy:
-            # kubectl create secret generic grapevine-gossip --from-literal=secret="$(openssl rand -hex 32)"
-            # Pods with and without it do not understand each other: create it before the first pod.
+            # Authenticates and encrypts gossip. Without it, only the NetworkPolicy protects the gossip port. Create it
+            # before the first pod, because pods with different secrets cannot form a cluster:
+            #   kubectl create secret generic grapevine-gossip --from-literal=secret="$(openssl rand -hex 32)"
             - name: GOSSIP_SECRET
               valueFrom:
                 secretKeyRef:
                   name: grapevine-gossip
                   key: secret
                   optional: true
-            # Each line of the log is one object, as what collects the logs of pods takes them best.
+            # Log one JSON object per line, for log collectors. "text" is easier to read.
             - name: GRAPEVINE_LOG
               value: json
-            # Where the pod runs. Kubernetes knows these labels from 1.35 on; before, and on machines without them, the variables are empty.
+            # From 1.35 on, Kubernetes copies these two labels from the machine to the pod. Both may be empty.
             - name: POD_REGION
               valueFrom:
                 fieldRef:
@@ -105,8 +105,8 @@ spec:
             # For `kubectl exec grapevine-0 -- grapevine cluster`.
             - name: GRAPEVINE_URL
               value: http://127.0.0.1:8080
-            # Until every proxy has heard that the pod ends, requests still come. The node serves them for this long
-            # after SIGTERM, and asks their clients to connect anew.
+            # After SIGTERM, the pod keeps serving for this long, and asks its clients to reconnect. Raise it if your
+            # load balancer needs longer to drop a pod.
             - name: GRAPEVINE_DRAIN
               value: 5s
             # Lets `grapevine doctor` and the alerts report a majority of the pods on one machine.
@@ -145,6 +145,12 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+          # Delays SIGTERM, so that the pod can leave the Service before its clients reconnect.
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 1
+          # The memory limit decides how many entries fit: see "Sizing" in docs/OPERATIONS.md.
           resources:
             requests:
               cpu: 250m

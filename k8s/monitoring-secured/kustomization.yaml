@@ -1,5 +1,5 @@
 # kubectl apply -k k8s/monitoring-secured
-# As k8s/monitoring, for pods of overlays/secured: Prometheus asks them over HTTPS, and shows its token.
+# Like k8s/monitoring, for overlays/secured: Prometheus scrapes over HTTPS, with the token "metrics".
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

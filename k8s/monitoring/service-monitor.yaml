@@ -1,4 +1,4 @@
-# Has the Prometheus Operator's Prometheus ask each pod, also those that are not ready. The name of a pod is its `instance`.
+# Makes the Prometheus Operator scrape every pod, ready or not. The label `instance` is the pod's name.
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:

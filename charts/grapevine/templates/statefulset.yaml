@@ -190,6 +190,12 @@ spec:
           livenessProbe:
             {{- dict "periodSeconds" 10 "timeoutSeconds" 5 "failureThreshold" 6
                 | list . "livenessProbe" "/health/live" | include "grapevine.probe" | nindent 12 }}
+          {{- if int .Values.preStopSeconds }}
+          lifecycle:
+            preStop:
+              sleep:
+                seconds: 1
+          {{- end }}
           resources:
             {{- include "grapevine.resources" . | nindent 12 }}
           volumeMounts:

@@ -1,4 +1,5 @@
-# Never two pods on one machine. A pod for which no machine is free waits until there is one.
+# Puts each pod on a different machine, so that the loss of one machine leaves a majority. A pod stays Pending while no
+# machine is free.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -23,7 +23,7 @@ spec:
           type: AverageValue
           averageValue: "1"
   behavior:
-    # A new pod fetches all entries first. So none goes for a short lull, and never two at once.
+    # Scale down slowly and one pod at a time, because each new pod has to fetch all entries.
     scaleDown:
       stabilizationWindowSeconds: 900
       policies:

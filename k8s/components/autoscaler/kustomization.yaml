@@ -1,5 +1,5 @@
-# An autoscaler decides how many pods there are, and `kubectl apply` leaves that alone. A cluster that runs already needs one command before the first apply, or it shrinks
-# to one pod for a moment:
+# Lets an autoscaler set the number of pods. For a running cluster, run this command before the first apply, or the
+# cluster briefly shrinks to one pod:
 #   KUBE_EDITOR="sed -i /replicas:/d" kubectl apply edit-last-applied statefulset/grapevine
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

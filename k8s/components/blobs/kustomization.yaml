@@ -1,6 +1,6 @@
-# As components/disk, which it includes, with room for blobs: large values in files, of which each pod has a part. Full pods refuse new blobs. To let them evict old
-# ones, add the variable BLOBS_EVICTION_POLICY with the value lru.
-# If the pods have volumes of components/disk already, enlarge them first, which their storage class has to allow (allowVolumeExpansion):
+# Adds volumes for snapshots and blobs (docs/BLOBS.md), and includes components/disk. Full pods refuse new blobs, unless
+# you set the variable BLOBS_EVICTION_POLICY to lru.
+# If the pods already have volumes, enlarge them first, which needs allowVolumeExpansion in their storage class:
 #   for pod in grapevine-0 grapevine-1 grapevine-2; do
 #       kubectl patch pvc disk-$pod -p '{"spec": {"resources": {"requests": {"storage": "12Gi"}}}}'
 #   done

@@ -1,13 +1,13 @@
-# Each pod keeps snapshots on a volume of its own, so that what the pods hold outlives a restart of all of them.
-# Kubernetes cannot add volumes to the StatefulSet of a cluster that runs already. Replace it, and then its pods one after the other, beginning with
-# grapevine-0, because no pod is created while one with a lower number lacks its volume. No entry is lost:
+# Gives each pod a volume, so that the data survives a restart of all pods.
+# Kubernetes cannot add volumes to an existing StatefulSet. These commands replace it without losing data. Keep their
+# order, because Kubernetes creates no pod while one with a lower number lacks its volume:
 #   kubectl delete statefulset grapevine --cascade=orphan
 #   kubectl apply -k k8s/overlays/disk
 #   for pod in grapevine-0 grapevine-1 grapevine-2; do
 #       kubectl delete pod $pod
 #       until kubectl wait pod $pod --for=condition=Ready --timeout=5m; do sleep 1; done
 #   done
-# Volumes stay when pods are scaled away: kubectl delete pvc -l app.kubernetes.io/name=grapevine
+# Volumes outlive their pods. To delete all of them: kubectl delete pvc -l app.kubernetes.io/name=grapevine
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:
@@ -22,9 +22,9 @@ patches:
         path: /metadata/labels/grapevine~1disk
         value: "true"
       - op: add
-        # In front, where components/blobs finds it.
+        # components/blobs patches this claim at index 0.
         path: /spec/volumeClaimTemplates/0
-        # With the fields that Kubernetes adds. Without them it would take the same template for another one each time.
+        # Includes the fields that Kubernetes adds, so that a repeated `kubectl apply` sees no change.
         value:
           apiVersion: v1
           kind: PersistentVolumeClaim
@@ -37,8 +37,8 @@ patches:
             volumeMode: Filesystem
             resources:
               requests:
-                # Two snapshots and one that is being written, each of at most 1.25 times cache.maxBytes. The log of strong keys needs 3.5 times their size,
-                # and the snapshots give way to it.
+                # Holds three snapshots of up to 1.25 times cache.maxBytes, and the Raft log. See "Disk space" in
+                # docs/PERSISTENCE.md.
                 storage: 1Gi
           status:
             phase: Pending

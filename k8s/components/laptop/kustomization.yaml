@@ -1,4 +1,4 @@
-# For kind, minikube or k3d on one machine: small pods, wherever they find room.
+# For kind, minikube or k3d: smaller pods that can share one machine.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

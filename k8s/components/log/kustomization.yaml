@@ -1,5 +1,5 @@
-# Each pod logs its writes (docs/LOG.md) on a volume of its own, so that a full one stops neither snapshots nor clients. With the variable LOG_ON_FULL set to refuse,
-# pods take no writes that they cannot log.
+# Gives each pod an audit log (docs/LOG.md) on a separate volume, so that a full log cannot stop snapshots. Set the
+# variable LOG_ON_FULL to refuse if pods should reject writes that they cannot log.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 components:
@@ -15,7 +15,7 @@ patches:
         value: "true"
       - op: add
         path: /spec/volumeClaimTemplates/-
-        # With the fields that Kubernetes adds. Without them it would take the same template for another one each time.
+        # Includes the fields that Kubernetes adds, so that a repeated `kubectl apply` sees no change.
         value:
           apiVersion: v1
           kind: PersistentVolumeClaim
@@ -28,7 +28,7 @@ patches:
             volumeMode: Filesystem
             resources:
               requests:
-                # Some 250 bytes for each write that clients make at the pod: 15 a second for 30 days, which LOG_KEEP can shorten.
+                # A write takes about 250 bytes, so this holds 15 writes a second for 30 days (LOG_KEEP).
                 storage: 10Gi
           status:
             phase: Pending

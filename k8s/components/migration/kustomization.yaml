@@ -1,4 +1,5 @@
-# For overlays/secured and overlays/accounts, while clients move: the pods also take plain HTTP, and let callers without a token do everything.
+# Lets overlays/secured and overlays/accounts also accept plain HTTP, and gives callers without a token all permissions.
+# Remove it once all clients use TLS and tokens.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

@@ -12,7 +12,7 @@ patches:
       - op: add
         path: /metadata/labels/grapevine~1redis
         value: "true"
-      # The config has a Redis port where this variable is set.
+      # node.json opens each of these ports only if its variable is set.
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:

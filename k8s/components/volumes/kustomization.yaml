@@ -1,5 +1,6 @@
-# Begins the list of volumes, to which components/disk and components/log add theirs. An empty list would make each `kubectl apply` say `configured`, because Kubernetes
-# does not keep it. A label tells what is done already, here and in other components, so that an overlay can name one that its base has, too.
+# Used by components/disk and components/log: creates the list to which they add their volume claims. The base has no
+# empty list, because each `kubectl apply` would report it as a change.
+# This and other components set a label and skip objects that have it, so including one twice is harmless.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

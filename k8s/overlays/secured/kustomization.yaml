@@ -1,5 +1,6 @@
 # kubectl apply -k k8s/overlays/secured
-# HTTPS, tokens for callers, and encrypted gossip. Three Secrets have to be there first: docs/KUBERNETES.md
+# Adds HTTPS, access tokens and encrypted gossip. First create the three Secrets of "A secured cluster" in
+# docs/KUBERNETES.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -18,8 +19,6 @@ patches:
             "http":   { "host": "0.0.0.0", "port": 8080,
                         "tls": { "certificate": "${TLS_DIRECTORY}/tls.crt", "key": "${TLS_DIRECTORY}/tls.key",
                                  "optional": "${TLS_OPTIONAL:-false}" } },
-            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "sentinelPort": "${SENTINEL_PORT:-}", "rolePort": "${ROLE_PORT:-}",
-                        "notifyKeyspaceEvents": "Egx", "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}", "atomic": "${REDIS_ATOMIC:-}" },
             "access": { "anonymous": "${ACCESS_ANONYMOUS:-}",
                         "tokens": [
                         { "name": "clients", "secretFile": "${ACCESS_DIRECTORY}/clients", "may": ["read", "write", "list"] },
@@ -28,13 +27,21 @@ patches:
             "gossip": { "host": "${POD_IP}", "port": 7946, "region": "${POD_REGION:-}", "zone": "${POD_ZONE:-}", "org": "${POD_ORG:-}",
                         "seeds": ["grapevine-gossip.${POD_NAMESPACE}.svc:7946"], "joinTimeout": "30s",
                         "secrets": ["${GOSSIP_SECRET}", "${GOSSIP_OTHER_SECRET:-}"], "salt": "${GOSSIP_SALT}" },
+
             "cache":  { "evictionPolicy": "${EVICTION_POLICY:-allkeys-lru}" },
             "disk":   { "directory": "${DISK_DIRECTORY:-}" },
+            "strong": { "keys": "${STRONG_KEYS:-}", "except": "${STRONG_EXCEPT:-}",
+                        "evictionPolicy": "${STRONG_EVICTION_POLICY:-}", "neverEvict": "${STRONG_NEVER_EVICT:-}",
+                        "voters": "${STRONG_VOTERS:-}", "initialNodes": "${INITIAL_NODES:-3}",
+                        "withoutQuorum": "${STRONG_WITHOUT_QUORUM:-}" },
             "blobs":  { "directory": "${BLOBS_DIRECTORY:-}", "evictionPolicy": "${BLOBS_EVICTION_POLICY:-none}",
                         "allowance": "${BLOBS_ALLOWANCE:-}" },
-            "log":    { "directory": "${LOG_DIRECTORY:-}", "keep": "${LOG_KEEP:-30d}", "onFull": "${LOG_ON_FULL:-continue}" },
-            "strong": { "keys": "${STRONG_KEYS:-}", "except": "${STRONG_EXCEPT:-}", "evictionPolicy": "${STRONG_EVICTION_POLICY:-}", "neverEvict": "${STRONG_NEVER_EVICT:-}",
-                        "voters": "${STRONG_VOTERS:-}", "initialNodes": "${INITIAL_NODES:-3}", "withoutQuorum": "${STRONG_WITHOUT_QUORUM:-}" },
+            "log":    { "directory": "${LOG_DIRECTORY:-}", "keep": "${LOG_KEEP:-30d}",
+                        "onFull": "${LOG_ON_FULL:-continue}" },
+            "redis":  { "host": "0.0.0.0", "port": "${REDIS_PORT:-}", "notifyKeyspaceEvents": "Egx",
+                        "sentinelPort": "${SENTINEL_PORT:-}", "rolePort": "${ROLE_PORT:-}",
+                        "strong": "${REDIS_STRONG:-}", "oneWriter": "${REDIS_ONE_WRITER:-}",
+                        "atomic": "${REDIS_ATOMIC:-}" },
             "atomic": { "voters": "${ATOMIC_VOTERS:-}", "previousVoters": "grapevine-0,grapevine-1,grapevine-2" }
           }
   - target:
@@ -58,10 +65,10 @@ patches:
       - op: add
         path: /spec/template/spec/containers/0/livenessProbe/httpGet/scheme
         value: HTTPS
-      # The gossip secret: pods do not start without it.
+      # Make the gossip secret mandatory.
       - op: remove
         path: /spec/template/spec/containers/0/env/3/valueFrom/secretKeyRef/optional
-      # The command line in a pod: it calls its own node by a name of the certificate, as the administrator.
+      # Let `kubectl exec POD -- grapevine` call its own pod by a name in the certificate, with the admin token.
       - op: add
         path: /spec/template/spec/hostAliases
         value:
@@ -70,7 +77,7 @@ patches:
       - op: replace
         path: /spec/template/spec/containers/0/env/7/value
         value: https://grapevine:8080
-      # It trusts all certificates in the Secret, because not every issuer adds a ca.crt.
+      # The command line trusts all certificates in the Secret, because not every issuer adds a ca.crt.
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:
@@ -89,7 +96,7 @@ patches:
             secretKeyRef:
               name: grapevine-gossip
               key: salt
-      # Only while the secret is replaced.
+      # The second secret exists only during a rotation.
       - op: add
         path: /spec/template/spec/containers/0/env/-
         value:

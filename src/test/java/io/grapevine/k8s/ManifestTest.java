@@ -528,7 +528,7 @@ final class ManifestTest {
     @Test
     void theGracePeriodIsLongerThanLeavingTakes() {
         assertThat(pod().drain()).hasSeconds(5);
-        assertThat(pod().grace()).isGreaterThan(pod().drain().plusSeconds(LEAVE_SECONDS + 10));
+        assertThat(pod().grace()).isGreaterThan(pod().preStop().plus(pod().drain()).plusSeconds(LEAVE_SECONDS + 10));
     }
 
     /** Without it, {@code kubectl describe pod} shows an exit code only. */

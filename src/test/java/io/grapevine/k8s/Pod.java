@@ -137,7 +137,8 @@ final class Pod implements AutoCloseable {
     }
 
     /**
-     * Deletes the pod as {@code kubectl delete pod} does: SIGTERM, and SIGKILL after the grace period.
+     * Deletes the pod as {@code kubectl delete pod} does: SIGTERM, and SIGKILL after the grace period. It skips
+     * the preStop hook, which only gives proxies more time.
      *
      * @return the exit code of the node
      */

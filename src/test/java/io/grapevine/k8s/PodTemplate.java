@@ -146,6 +146,11 @@ final class PodTemplate {
                 probe.get("failureThreshold").intValue());
     }
 
+    /** Returns the time from the deletion of a pod to SIGTERM. */
+    Duration preStop() {
+        return Duration.ofSeconds(container.at("/lifecycle/preStop/sleep/seconds").asLong());
+    }
+
     /** Returns for how long a node goes on serving after SIGTERM. */
     Duration drain() {
         JsonNode variable = variables().get(DrainTime.VARIABLE);
