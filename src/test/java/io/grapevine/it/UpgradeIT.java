@@ -37,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -307,12 +309,8 @@ class UpgradeIT {
         }
     }
 
-    /**
-     * Puts idempotency keys into the log, the state and the files. Both versions have to accept the headers.
-     *
-     * @param isUpgraded whether all nodes have this version, so that a retry must not run
-     */
-    private void addWithRetryHeaders(boolean isUpgraded) {
+    /** Puts idempotency keys into the log, the state and the files. No version may run a retry. */
+    private void addWithRetryHeaders() {
         String name = UUID.randomUUID().toString();
         String[] headers = {"Idempotency-Key", name, "Grapevine-Deadline", "9000000000"};
         for (int node = 0; node < NODES; node++) {
@@ -320,7 +318,7 @@ class UpgradeIT {
             NodeClient.Answer sum = soon().until(
                     () -> client.call("POST", "/v1/counters/q:" + name + "?add=1&max=99", new byte[0], headers),
                     answer -> answer.statusCode() < 500);
-            assertThat(new String(sum.body(), UTF_8)).startsWith(isUpgraded ? "{\"sum\":1," : "{\"sum\":");
+            assertThat(new String(sum.body(), UTF_8)).startsWith("{\"sum\":1,");
         }
     }
 
@@ -444,7 +442,7 @@ class UpgradeIT {
                 clients.writeEverywhere();
                 writeAndLookEverywhere();
                 writeStrongKeysEverywhere();
-                addWithRetryHeaders(!byPrevious && node == NODES - 1);
+                addWithRetryHeaders();
                 expectHeld(node, token);
             }
             lookAtAllThatWasWritten();
@@ -523,7 +521,7 @@ class UpgradeIT {
             clients.check();
             fill();
             writeAndLookEverywhere();
-            addWithRetryHeaders(true);
+            addWithRetryHeaders();
             restartAll(this::stop, true);
             clients.check();
             lookAtAllThatWasWritten();
@@ -531,10 +529,32 @@ class UpgradeIT {
             restartAll(this::stop, false);
             lookAtAllThatWasWritten();
             expectFilled(0);
-            addWithRetryHeaders(true);
+            addWithRetryHeaders();
             restartAll(this::kill, true);
             clients.check();
         }
+        expectLocks(token);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d1f46f1d", "56d1196f"})
+    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "compiles other releases")
+    void opensTheFilesOfAnOlderRelease(String release) throws IOException, InterruptedException {
+        older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve(release)), release);
+        disks = directory.resolve("disks");
+        startPreviousCluster();
+        String token = takeLocks();
+        fill();
+        writeAndLookEverywhere();
+        try (StrongClients clients = new StrongClients(redisPorts)) {
+            clients.awaitProgress();
+            clients.check();
+            restartAll(this::stop, false);
+            clients.check();
+        }
+        expectFilled(0);
+        lookAtAllThatWasWritten();
+        writeAndLookEverywhere();
         expectLocks(token);
     }
 

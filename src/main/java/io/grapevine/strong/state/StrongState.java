@@ -150,7 +150,7 @@ public final class StrongState {
         return entries.count() + atomic.rowCount();
     }
 
-    /** Whether a snapshot need not contain this state. The previous release cannot read one that does. */
+    /** Whether a snapshot need not contain this state. */
     boolean isBlank() {
         return position.equals(Position.NONE) || entries.reserved().isEmpty() && entries.count() == 0 && atomic.isUnused() && ancestry.sources().isEmpty();
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         description = {"Prints what changes, as it happens, until Ctrl-C.", "After a lost connection, it resumes where it stopped."})
 final class WatchCommand extends NodeCommand {
 
-    /** A node sends a heartbeat every 2 s, and one of the previous release every 15 s. */
+    /** A node sends a heartbeat every 2 s, unless it is paused. */
     private static final int SILENCE_MILLIS = 40_000;
     private static final int PAUSE_MILLIS = 1_000;
 

@@ -17,7 +17,7 @@ final class FeedFollower implements Runnable {
 
     private static final int MAX_RETRY_MILLIS = 200;
     private static final int MAX_EVENTS_PER_CONNECTION = 4_000;
-    /** A node of the previous release sends a heartbeat only after 15 s of silence. */
+    /** Ten missed heartbeats. */
     private static final int SILENCE_MILLIS = 20_000;
     private static final int MAX_LINE_BYTES = 65_536;
 

@@ -34,9 +34,7 @@ final class StaleNodesSaySo extends Judge {
                 .map(member -> Json.text(member, "state"))
                 .filter(state -> !state.equals("left"))
                 .toList();
-        return Json.field(view, "self") instanceof Map<?, ?> self
-                && self.containsKey("stale")
-                && 2 * states.stream().filter(state -> state.equals("dead")).count() >= Math.max(1, states.size());
+        return 2 * states.stream().filter(state -> state.equals("dead")).count() >= Math.max(1, states.size());
     }
 
     synchronized void onView(TestedNode node, @Nullable Object view, long nowNanos) {

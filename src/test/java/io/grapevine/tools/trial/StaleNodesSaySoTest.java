@@ -21,7 +21,7 @@ final class StaleNodesSaySoTest {
     }
 
     @Test
-    void onlyDeadMembersOfThisReleaseObligeANodeToMarkItsAnswers() throws IOException {
+    void onlyDeadMembersObligeANodeToMarkItsAnswers() throws IOException {
         assertThat(StaleNodesSaySo.lacksMajority(view("'stale':null", "dead", "dead")))
                 .isTrue();
         assertThat(StaleNodesSaySo.lacksMajority(view("'stale':null", "dead", "left")))
@@ -30,7 +30,6 @@ final class StaleNodesSaySoTest {
                 .isFalse();
         assertThat(StaleNodesSaySo.lacksMajority(view("'stale':null", "left", "left")))
                 .isFalse();
-        assertThat(StaleNodesSaySo.lacksMajority(view("", "dead", "dead"))).isFalse();
     }
 
     @Test
