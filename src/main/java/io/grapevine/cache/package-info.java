@@ -37,8 +37,8 @@
  * <li><b>If a write was lost</b> with the only node that had it, requests for that key get 503 until the client starts
  *     a new session. So do requests at a node that started after the entry had expired, if a member is absent and more
  *     entries have expired than the nodes record.
- * <li>A member holds a write if it has that write or a newer state of the key. Dead members count towards a majority,
- *     because otherwise both sides of a partition could find one. Members without a region form one region together.
+ * <li>A member holds a write if it has that write or a newer state of the key. The roster says which members
+ *     make a majority. Members without a region form one region together.
  * <li><b>Conditions cost a second round trip.</b> {@code If-Match}, {@code min} and conditions in Java code are
  *     evaluated on the client's node. Other writes to that key wait meanwhile, for up to a second.
  * <li>A request for a lock makes its last attempt when its wait ends, and ends with 504 if its grant arrives so late

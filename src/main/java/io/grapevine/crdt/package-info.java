@@ -104,7 +104,7 @@
  * </ol>
  *
  * <p>A member that is dead, disconnected, or stopped with its snapshots is <b>absent</b> until a member of its name is
- * back, or until an operator forgets it. It may have renewed any entry that was written before the last change of the
+ * back, or until the roster forgets it. It may have renewed any entry that was written before the last change of the
  * members, so those dots stay lapsed without a time limit, in at most about 32 bytes each. Later writes expire as
  * usual.
  *
