@@ -104,7 +104,7 @@ public final class RosterKeeper {
 
     /** A peer has joined, or its record has changed. */
     public void onPeer(Now now, MemberRecord peer) {
-        if (membership.peerCount() <= RosterGossip.MAX_DIRECT && peer.traits() != null && !gossip.hasRosterOf(peer)) {
+        if (membership.peerCount() <= RosterGossip.MAX_DIRECT && !gossip.hasRosterOf(peer)) {
             gossip.ask(now, peer);
         }
         hasNews = true;

@@ -12,7 +12,8 @@ final class RosterMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.of("roster: half is a majority", Nets.MEMBERS, "two majorities")
-                        .edit(ROSTER, "return lead > 0 ||", "return lead >= 0 ||"),
+                        .edit(ROSTER, "return lead > 0 ||", "return lead >= 0 ||")
+                        .from(25),
                 law("a marked name votes")
                         .edit("roster/Row.java", "return seat() == Seat.IN &&", "return isSeated() &&"),
                 law("a name returns without its peers").edit(ROSTER, "2 * (votes + 1) > seated.size()", "true"),
