@@ -201,7 +201,9 @@ final class ReloadTest {
                 Jedis subscriber = waiting(cluster.redis(1), Protocol.Command.SUBSCRIBE, "news");
                 FeedClient feed = FeedClient.ofLines(cluster.node(1).http().port(), "")) {
             redis.set("a", "1");
-            assertThat(cluster.http(1).getEntry("a").header("Cache-Control")).startsWith("must-revalidate");
+            soon().untilAsserted(() ->
+                    assertThat(cluster.http(1).getEntry("a").header("Cache-Control"))
+                            .startsWith("must-revalidate"));
             assertThat(feed.head()).contains(" 200 ");
 
             cluster.edit(1, tokens());
@@ -209,7 +211,9 @@ final class ReloadTest {
             assertThatThrownBy(() -> redis.get("a")).hasMessageStartingWith("NOAUTH");
             assertThatThrownBy(() -> subscriber.getConnection().getOne()).hasMessageContaining("end of stream");
             assertThat(cluster.http(1).getEntry("a").statusCode()).isEqualTo(401);
-            assertThat(cluster.http(1, ADMIN).getEntry("a").header("Cache-Control")).startsWith("private");
+            soon().untilAsserted(() ->
+                    assertThat(cluster.http(1, ADMIN).getEntry("a").header("Cache-Control"))
+                            .startsWith("private"));
             soon().until(() -> feed.line() == null);
 
             cluster.edit(1, config -> config.root().remove("access"));

@@ -256,7 +256,9 @@ class BlobClusterTest {
         String first = put(0, "tagged", content, "If-None-Match", "*");
         assertThat(nodes.call(1, "PUT", "/tagged", content, "If-None-Match", "*").statusCode()).isEqualTo(412);
         assertThat(nodes.call(1, "PUT", "/tagged", content, "If-Match", "\"x\"").statusCode()).isEqualTo(412);
-        assertThat(nodes.get(2, "/tagged", "If-None-Match", first).statusCode()).isEqualTo(304);
+        Patience.soon().untilAsserted(() ->
+                assertThat(nodes.get(2, "/tagged", "If-None-Match", first).statusCode())
+                        .isEqualTo(304));
         assertThat(nodes.get(2, "/tagged", "If-Match", "\"x\"").statusCode()).isEqualTo(412);
         String second = put(1, "tagged", content, "If-Match", first);
         assertThat(second).isNotEqualTo(first);

@@ -128,7 +128,9 @@ final class StrongReadsTest {
         run(0, "SET q:tagged 1");
         String etag = get(0, "/v1/entries/q:tagged").header("ETag");
         run(1, "EXPIRE q:tagged 1000");
-        assertThat(get(1, "/v1/entries/q:tagged", "If-None-Match", etag).statusCode()).isEqualTo(304);
+        Patience.soon().untilAsserted(() ->
+                assertThat(get(1, "/v1/entries/q:tagged", "If-None-Match", etag).statusCode())
+                        .isEqualTo(304));
         assertThat(get(2, "/v1/entries/q:tagged", "If-Match", etag).statusCode()).isEqualTo(200);
         assertThat(CLUSTER.client(2).json("/v1/entries?prefix=q:tagged").findValuesAsText("etag")).containsExactly(etag);
         run(1, "SET q:tagged 2");

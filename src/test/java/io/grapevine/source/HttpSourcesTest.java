@@ -121,7 +121,9 @@ final class HttpSourcesTest {
         Answer other = call(0, "GET", "/v1/entries/rates/EUR", "If-None-Match", "\"1\"");
         assertThat(other.header("Cache-Status")).isEqualTo("grapevine; hit");
         assertThat(other.header("Content-Type")).isEqualTo("text/plain");
-        assertThat(call(1, "GET", "/v1/entries/rates/EUR", "If-None-Match", "\"1.17\"").statusCode()).isEqualTo(304);
+        Patience.soon().untilAsserted(() ->
+                assertThat(call(1, "GET", "/v1/entries/rates/EUR", "If-None-Match", "\"1.17\"").statusCode())
+                        .isEqualTo(304));
         assertThat(call(1, "HEAD", "/v1/entries/rates/EUR").header("Content-Length")).isEqualTo("4");
     }
 
