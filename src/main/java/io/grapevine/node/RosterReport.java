@@ -12,45 +12,35 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One node's roster at one moment, as operators see it: who counts, who is absent, and what to do. Immutable. */
-public final class RosterReport {
-
-    private final List<Row> rows;
-    private final Set<String> living;
-    private final boolean isConnected;
-    private final boolean hasMajority;
-    private final boolean forgetsByItself;
-    private final long retainedBytes;
+/**
+ * One node's roster at one moment, as operators see it: who counts, who is absent, and what to do.
+ *
+ * @param rows the names that have a seat or may hold data, sorted
+ * @param retainedBytes the expired values that this node keeps because another one may have renewed them
+ */
+public record RosterReport(
+        List<Row> rows,
+        Set<String> living,
+        boolean isConnected,
+        boolean hasMajority,
+        boolean forgetsByItself,
+        long retainedBytes) {
 
     /** The caller holds the node's lock. */
-    public RosterReport(Node node) {
-        rows = node.roster().rows().stream()
-                .filter(row -> row.isSeated() || row.mayHoldData())
-                .toList();
-        living =
-                node.members().living().stream().map(MemberRecord::name).collect(Collectors.toCollection(TreeSet::new));
-        isConnected = node.connected();
-        hasMajority = node.roster().reachesMajority();
-        forgetsByItself = node.settings().roster().forgetAfterNanos() != RosterSettings.NEVER;
-        retainedBytes = node.map().expiry().retained().bytes();
-    }
-
-    /** The names that have a seat or may hold data, sorted. */
-    public List<Row> rows() {
-        return rows;
+    public static RosterReport of(Node node) {
+        return new RosterReport(
+                node.roster().rows().stream()
+                        .filter(row -> row.isSeated() || row.mayHoldData())
+                        .toList(),
+                node.members().living().stream().map(MemberRecord::name).collect(Collectors.toCollection(TreeSet::new)),
+                node.connected(),
+                node.roster().reachesMajority(),
+                node.settings().roster().forgetAfterNanos() != RosterSettings.NEVER,
+                node.map().expiry().retained().bytes());
     }
 
     public @Nullable Row row(String name) {
         return rows.stream().filter(row -> row.name().equals(name)).findFirst().orElse(null);
-    }
-
-    public boolean hasMajority() {
-        return hasMajority;
-    }
-
-    /** The memory of the expired values that this node keeps because another one may have renewed them. */
-    public long retainedBytes() {
-        return retainedBytes;
     }
 
     /** How many living names vote for this node's side. */

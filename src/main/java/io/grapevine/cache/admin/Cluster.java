@@ -65,7 +65,7 @@ public final class Cluster {
     }
 
     public RosterReport roster() {
-        return driver.call((node, now) -> new RosterReport(node));
+        return driver.call((node, now) -> RosterReport.of(node));
     }
 
     /** How long a message to each other member and its answer take. Members that were not yet measured are missing. */

@@ -60,7 +60,7 @@ final class Doctor {
         replies.replies().forEach((name, reply) -> reports.put(name, NodeReport.fromJson(reply.body())));
         List<Finding> findings = new ArrayList<>();
         reports.values().forEach(report -> findings.addAll(report.findings()));
-        RosterReport roster = driver.call((node, now) -> new RosterReport(node));
+        RosterReport roster = driver.call((node, now) -> RosterReport.of(node));
         checkMembers(replies, roster, udpBlocked, findings);
         strong.examine(findings);
         MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),

@@ -74,7 +74,7 @@ final class MemberRemoval {
     }
 
     private RosterReport roster() {
-        return driver.call((node, now) -> new RosterReport(node));
+        return driver.call((node, now) -> RosterReport.of(node));
     }
 
     private boolean isAlive(String name) {

@@ -6,10 +6,10 @@ import java.util.List;
 /** Sends a majority write to each node in turn, and then a quorum read of that key to all nodes. */
 final class QuorumRequests implements Chore {
 
-    private static final int REPLY_MILLIS = 2_000;
+    private static final int REPLY_MILLIS = 5_000;
     private static final int PAUSE_MILLIS = 200;
     private static final int NO_ANSWER = 0;
-    private static final String WAIT = "grapevine-wait: 500ms";
+    private static final String WAIT = "grapevine-wait: 2s";
 
     private final List<TestedNode> nodes;
     private final Credentials credentials;
