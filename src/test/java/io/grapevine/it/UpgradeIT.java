@@ -97,7 +97,8 @@ class UpgradeIT {
     void close() {
         processes.close();
         for (NodeProcess process : started) {
-            assertThat(process.output()).doesNotContain("event=strong-failed", "event=strong-malformed", "event=strong-log-damaged", "event=voters-differ");
+            assertThat(process.output()).doesNotContain("event=strong-failed", "event=strong-malformed", "event=strong-log-damaged", "event=voters-differ",
+                    "event=roster-damaged", "event=roster-failed");
         }
     }
 
@@ -271,10 +272,12 @@ class UpgradeIT {
 
     private void replace(int node, boolean byPrevious) {
         awaitVoters();
-        stop(node);
-        start(node, byPrevious).awaitReady();
-        expectFilled(node);
-        processes.awaitReady(NODES);
+        MajorityWrites.during(processes, node, () -> {
+            stop(node);
+            start(node, byPrevious).awaitReady();
+            expectFilled(node);
+            processes.awaitReady(NODES);
+        });
     }
 
     private static void useStrongSection(ConfigText config) {
@@ -434,7 +437,8 @@ class UpgradeIT {
         for (boolean byPrevious : List.of(false, true)) {
             for (int node : IntStream.range(0, NODES).toArray()) {
                 if (node == 1) {
-                    clients.writeDuring(node, () -> killAndMarkDead(node, byPrevious));
+                    clients.writeDuring(node,
+                            () -> MajorityWrites.during(processes, node, () -> killAndMarkDead(node, byPrevious)));
                 } else {
                     clients.writeDuring(node, () -> replace(node, byPrevious));
                 }
@@ -448,6 +452,8 @@ class UpgradeIT {
             lookAtAllThatWasWritten();
             expectStrongKeysEverywhere();
         }
+        replace(0, false);
+        assertThat(processes.process(0).output()).as("the file from before the rollback").contains("roster-outdated");
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 
