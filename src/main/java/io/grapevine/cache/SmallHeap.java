@@ -26,7 +26,7 @@ public final class SmallHeap {
             (int) Math.min(Json.MAX_VALUES, Math.max(HEAP_BYTES - (64L << 20), 32L << 20) / 512);
 
     /** What a JSON value takes while it is parsed, written to a document and sent to the peers. */
-    private static final int JSON_VALUE_BYTES = 400;
+    private static final int JSON_VALUE_BYTES = 300;
 
     /**
      * For data that takes far more memory than the request that creates it: about 4 MiB in a pod of 256 MiB, and 104 MiB
@@ -94,8 +94,16 @@ public final class SmallHeap {
     }
 
     /**
-     * The same for one Redis command. A collection that a crowd rewrites is on the heap up to nine times, because each
-     * peer may be fetching an earlier version.
+     * The same for a batch or an {@code MSET}. Its values are on the heap only twice, because their copies become the
+     * entries, and peers get them one by one.
+     */
+    public static long batchBytes(long usedBytes) {
+        return freeBytes(usedBytes) / 9 * 4;
+    }
+
+    /**
+     * The same for any other Redis command. A collection that a crowd rewrites is on the heap up to nine times, because
+     * each peer may be fetching an earlier version.
      */
     public static long commandBytes(long usedBytes) {
         return freeBytes(usedBytes) / 9;

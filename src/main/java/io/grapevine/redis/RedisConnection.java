@@ -196,15 +196,26 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         endTurn();
     }
 
-    private int maxCommandBytes() {
-        long roomBytes = SmallHeap.commandBytes(loop.cache().bytes());
+    private void limitCommands() {
+        long usedBytes = loop.cache().bytes();
+        if (client.access().isMissing()) {
+            reader.limit(MAX_BYTES_WITHOUT_TOKEN);
+        } else {
+            // A transaction keeps one more copy.
+            long msetBytes =
+                    client.transaction() == null ? SmallHeap.batchBytes(usedBytes) : SmallHeap.requestBytes(usedBytes);
+            reader.limit(maxCommandBytes(SmallHeap.commandBytes(usedBytes)), maxCommandBytes(msetBytes));
+        }
+    }
+
+    private int maxCommandBytes(long roomBytes) {
         return (int) Math.max(assuredCommandBytes, Math.min(MAX_COMMAND_BYTES, roomBytes));
     }
 
     /** Runs the commands that have arrived. */
     private void run() {
         long before = commands;
-        reader.limit(client.access().isMissing() ? MAX_BYTES_WITHOUT_TOKEN : maxCommandBytes());
+        limitCommands();
         while (next()) {
             readAhead();
             boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());

@@ -52,7 +52,12 @@ public final class BatchApi {
         }
         loop.bodies().read(exchange, maxBodyBytes, tooLong, body -> {
             try {
-                run(exchange, asked, BatchItem.parse(body, putOptions), body.length);
+                int length = body.length;
+                run(
+                        exchange,
+                        asked,
+                        BatchItem.parse(body, putOptions, loop.cache().maxValueBytes()),
+                        length);
             } catch (BadRequestException e) {
                 Problem.answer(exchange, e);
             }

@@ -40,8 +40,11 @@ final class BatchItem {
     byte[] value = NOTHING;
     WriteOptions options = WriteOptions.DEFAULT;
 
-    private BatchItem(int index) {
+    private final int maxValueBytes;
+
+    private BatchItem(int index, int maxValueBytes) {
         this.index = index;
+        this.maxValueBytes = maxValueBytes;
     }
 
     /**
@@ -49,7 +52,8 @@ final class BatchItem {
      *
      * @param putOptions what the items of a put get unless they say otherwise; null for a batch without values
      */
-    static List<BatchItem> parse(byte[] body, @Nullable WriteOptions putOptions) throws BadRequestException {
+    static List<BatchItem> parse(byte[] body, @Nullable WriteOptions putOptions, int maxValueBytes)
+            throws BadRequestException {
         byte[] text = JsonText.withoutByteOrderMark(body);
         try (JsonParser json = JsonText.envelopeParser(text)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
@@ -60,7 +64,7 @@ final class BatchItem {
                 if (!name.equals("entries") || items != null) {
                     throw new BadRequestException(name, "the body has an unexpected field " + Quote.of(name) + FORM);
                 }
-                items = parseEntries(json, text, putOptions);
+                items = parseEntries(json, text, putOptions, maxValueBytes);
                 if (items.size() > MAX_COUNT) {
                     return items;
                 }
@@ -75,14 +79,15 @@ final class BatchItem {
         }
     }
 
-    private static List<BatchItem> parseEntries(JsonParser json, byte[] text, @Nullable WriteOptions putOptions)
+    private static List<BatchItem> parseEntries(
+            JsonParser json, byte[] text, @Nullable WriteOptions putOptions, int maxValueBytes)
             throws IOException, BadRequestException {
         if (json.nextToken() != JsonToken.START_ARRAY) {
             throw new BadRequestException("entries", "entries is not an array" + FORM);
         }
         List<BatchItem> items = new ArrayList<>(32);
         while (items.size() <= MAX_COUNT && json.nextToken() != JsonToken.END_ARRAY) {
-            BatchItem item = new BatchItem(items.size());
+            BatchItem item = new BatchItem(items.size(), maxValueBytes);
             if (json.currentToken() != JsonToken.START_OBJECT) {
                 throw new BadRequestException(item.name(), item.name() + " is not an object" + FORM);
             }
@@ -149,7 +154,10 @@ final class BatchItem {
                     "has half of a surrogate pair; allowed: Unicode text, or any bytes as base64");
         }
         try {
-            value = isText ? sent : Base64.getDecoder().decode(sent);
+            // A value that is far too long gets 413 as it is. Decoding would put it on the heap a third time.
+            value = isText || sent.length / 2 > maxValueBytes + 1
+                    ? sent
+                    : Base64.getDecoder().decode(sent);
         } catch (IllegalArgumentException e) {
             String start = new String(sent, 0, Math.min(sent.length, 1_024), StandardCharsets.UTF_8);
             throw invalid("base64", "is " + Quote.of(start) + "; allowed: base64 with + and /, on one line");

@@ -60,7 +60,10 @@ public final class RedisRequest {
             name = new String(argument, 0, Math.min(argument.length, MAX_NAME_BYTES), StandardCharsets.UTF_8);
         }
         commandBytes += argument.length;
-        longestCommandBytes = Math.max(longestCommandBytes, commandBytes);
+        // The limit of the body is the lower one for these two.
+        if (!name.equalsIgnoreCase("mset") && !name.equalsIgnoreCase("msetnx")) {
+            longestCommandBytes = Math.max(longestCommandBytes, commandBytes);
+        }
         write(arguments, "$" + argument.length + "\r\n");
         if (arguments.readableBytes() + argument.length > CHUNK_BYTES) {
             endChunk();

@@ -1,6 +1,7 @@
 package io.grapevine.redis.resp;
 
 import io.netty.buffer.ByteBuf;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public final class CommandReader {
     static final int MAX_ARGUMENTS = 1_048_576;
     /** As in Redis: a client that announces a longer argument is cut off. */
     static final int MAX_ANNOUNCED_BYTES = 512 << 20;
+    /** What each argument of an {@code MSET} takes of its limit, for the objects of its write. */
+    private static final int MSET_ARGUMENT_BYTES = 128;
 
     private static final int MAX_NUMBER_CHARACTERS = 20;
     /** A buffer is at most so much longer than a command whose end is known, for what arrives behind it. */
@@ -50,6 +53,9 @@ public final class CommandReader {
     private @Nullable String refusal;
     private int skipBytes;
     private int maxBytes = Integer.MAX_VALUE;
+    private int maxMsetBytes;
+    /** Whether the present command is {@code MSET} or {@code MSETNX}. Only set if that raises its limit. */
+    private boolean isMset;
 
     /** @param shared the buffer of the event loop */
     public CommandReader(byte[] shared) {
@@ -67,7 +73,25 @@ public final class CommandReader {
 
     /** Limits the bytes of a command, its arguments together. */
     public void limit(int mostBytes) {
+        limit(mostBytes, mostBytes);
+    }
+
+    /** The same with a higher limit for {@code MSET} and {@code MSETNX}, which need less memory than other commands. */
+    public void limit(int mostBytes, int mostMsetBytes) {
         maxBytes = mostBytes;
+        maxMsetBytes = mostMsetBytes;
+    }
+
+    private long maxCommandBytes() {
+        return isMset && seen > 0 ? Math.max(maxBytes, maxMsetBytes - (long) MSET_ARGUMENT_BYTES * expected) : maxBytes;
+    }
+
+    private boolean isAtMset() {
+        if (Character.toLowerCase(bytes[base + position]) != 'm' || length > "msetnx".length()) {
+            return false;
+        }
+        String name = new String(bytes, base + position, length, StandardCharsets.US_ASCII);
+        return name.equalsIgnoreCase("mset") || name.equalsIgnoreCase("msetnx");
     }
 
     /** Adds bytes that have arrived. */
@@ -98,7 +122,8 @@ public final class CommandReader {
         if (whole) {
             return Integer.MAX_VALUE;
         }
-        return SPARE_BYTES + (length != NOT_READ && seen == expected - 1 ? (long) position + length : maxBytes);
+        return SPARE_BYTES
+                + (length != NOT_READ && seen == expected - 1 ? (long) position + length : maxCommandBytes());
     }
 
     /** How many bytes of the present command are known to come, those that have arrived included. */
@@ -250,8 +275,8 @@ public final class CommandReader {
                     throw new ProtocolException("Protocol error: invalid bulk length");
                 }
                 length = announced;
-                if (refusal == null && (long) position + length > maxBytes) {
-                    refusal = "ERR the command has more than " + maxBytes + " bytes";
+                if (refusal == null && (long) position + length > maxCommandBytes()) {
+                    refusal = "ERR the command has more than " + maxCommandBytes() + " bytes";
                     reused.clear();
                 }
                 if (refusal != null) {
@@ -263,6 +288,9 @@ public final class CommandReader {
             }
             if (end - base - position < length + 2) {
                 return false;
+            }
+            if (seen == 0) {
+                isMset = maxMsetBytes > maxBytes && isAtMset();
             }
             reused.add(position, position + length);
             position += length + 2;

@@ -26,7 +26,7 @@ public final class BatchFuzzer {
     private static void check(byte[] input, boolean isPut) throws IOException {
         List<BatchItem> items;
         try {
-            items = BatchItem.parse(input, isPut ? WriteOptions.DEFAULT : null);
+            items = BatchItem.parse(input, isPut ? WriteOptions.DEFAULT : null, 1 << 20);
         } catch (BadRequestException refused) {
             assertThat(refused.getMessage()).isNotEmpty();
             return;
