@@ -1,6 +1,7 @@
 package io.grapevine.http;
 
 import io.grapevine.http.connection.ConnectionTimeout;
+import io.grapevine.http.exchange.Http2Streams;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.HttpSettings;
@@ -41,6 +42,7 @@ final class HttpVerticle extends VerticleBase {
                 .connectionHandler(connection -> {
                     ConnectionTimeout.install(connection, settings.idleTimeoutMillis());
                     Channel channel = ((HttpServerConnection) connection).channelHandlerContext().channel();
+                    Http2Streams.install(channel);
                     FastPath.install(connection, this::fastPath, endpoint.hasFastPath() && !ConnectionLimit.isExcess(channel)
                             && !(endpoint.needsClientCertificate() && ClientCertificate.isMissing(connection)));
                     endpoint.connections().onReady(channel);

@@ -69,12 +69,15 @@ final class RequestDispatcher {
     }
 
     private void guard(HttpExchange exchange) throws BadRequestException {
+        if (!exchange.memory().countRequest()) {
+            return;
+        }
         boolean isExcess = ConnectionLimit.isExcess(exchange.channel());
         if (isExcess) {
             exchange.endConnection();
         }
         // This guard is first, because it adds the CORS headers that a page needs to read any refusal.
-        if (browserGuard.refuseIfHarmful(exchange)) {
+        if (browserGuard.refuseIfHarmful(exchange) || exchange.memory().refuseIfOverQuota()) {
             return;
         }
         if (isExcess && !exchange.route().isProbe()) {

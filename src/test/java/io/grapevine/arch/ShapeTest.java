@@ -56,6 +56,16 @@ class ShapeTest {
                 .allMatch(name -> name.matches(".*[.]strong[.](.*[.])?(Stored)?Raft[^.]*"));
     }
 
+    /** A second handler would replace the one that releases the memory of a request. */
+    @Test
+    void onlyTheExchangeSetsTheCloseHandlerOfAResponse() {
+        assertThat(Classes.PRODUCTION.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getTarget().getFullName().contains("HttpServerResponse.closeHandler"))
+                .map(call -> call.getOriginOwner().getSimpleName()))
+                .containsOnly("HttpExchange");
+    }
+
     @Test
     void theRulesSeeAClassOfEachSourceFile() throws IOException {
         Path root = Path.of("src/main/java");

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that the fast path gives the same responses as Vert.x, in the order of the requests. */
 class FastPathTest {
 
-    /** Means keep-alive as well, but in a form that only Vert.x handles. */
-    private static final String BY_VERTX = "Connection: keep-alive, x\r\n";
+    /** Has no effect, but only Vert.x handles it. */
+    private static final String BY_VERTX = "Connection: x\r\n";
 
     @AutoClose
     private static ServedNode node = ServedNode.start();

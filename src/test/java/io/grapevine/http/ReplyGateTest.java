@@ -7,18 +7,24 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.ReceivedDatagram;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.exchange.Routes;
+import io.grapevine.load.Call;
+import io.grapevine.load.UnfinishedCall;
+import io.grapevine.load.UnfinishedCall.Abort;
+import io.grapevine.load.UnfinishedCall.Stage;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +32,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Handlers that know nothing of peers, on a node whose only peer acknowledges nothing. */
 final class ReplyGateTest {
@@ -38,7 +46,7 @@ final class ReplyGateTest {
 
     private final NodeClock clock = new NodeClock(nanos::get, () -> LoneNode.START_WALL_MILLIS, () -> -1);
     private final NodeDriver driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true), clock);
-    private final Cache cache = new Cache(driver, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
+    private final Cache cache = new Cache(driver, new CacheSettings(100_000, 100_000, WriteOptions.FOREVER, true));
     /** Whether the response had left when the handler's call returned. */
     private final CompletableFuture<Boolean> leftAtOnce = new CompletableFuture<>();
 
@@ -74,6 +82,30 @@ final class ReplyGateTest {
                     answer(exchange);
                 }))
                 .isTrue();
+    }
+
+    /** A client that only closes its side of HTTP/1.1 may still read, so its request goes on waiting. */
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CLOSE")
+    void aClientThatAbortsWhileItWaitsForThePeerKeepsNoMemory(Abort abort) throws IOException {
+        ByteKeyCache entries = ByteKeyCache.of(cache);
+        byte[] key = "page".getBytes(StandardCharsets.UTF_8);
+        driver.call((own, now) ->
+                own.writes().put(now, own.map().key(key), "a/b", new byte[100_000], VersionedEntry.FOREVER));
+        node.serve(entries, (loop, routes) -> {});
+        Call renewal = Call.of("renewal", "POST /v1/touch/page?ttl=30m&values=true");
+        Call write = Call.of("write", "PUT /v1/entries/page", () -> "p".repeat(100_000));
+        for (Call call : List.of(renewal, write)) {
+            try (UnfinishedCall client = new UnfinishedCall(node.port(), call, Stage.SENT, abort)) {
+                Patience.soon()
+                        .until(
+                                () -> entries.peek(key, entries.nanos()),
+                                page -> page != null && page.expires() == call.equals(renewal));
+                assertThat(node.heldBytes()).isPositive();
+                client.abort();
+                Patience.soon().alias(call.toString()).until(() -> node.heldBytes() <= 0);
+            }
+        }
     }
 
     @Test

@@ -22,9 +22,11 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.LoadHistory;
 import io.grapevine.http.exchange.MetricsSource;
 import io.grapevine.http.exchange.RequestMeters.RequestMeter;
+import io.grapevine.http.exchange.RequestQuota;
 import io.grapevine.http.redis.RedisCommands;
 import io.grapevine.http.redis.RedisRoutes;
 import io.grapevine.http.strong.StrongRoutes;
+import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.net.tls.ServerTls;
 import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.protocol.MemberTraits;
@@ -83,6 +85,8 @@ final class ServedNode implements AutoCloseable {
     private int remotePort;
     /** The responses that the OpenAPI file lacks. They fail the test when it closes the node. */
     private final Set<String> undescribed = ConcurrentHashMap.newKeySet();
+    /** The budget belongs to the process, in which other nodes may run. */
+    private final long heldBeforeBytes = heldBytesOfProcess();
 
     static ServedNode start() {
         return start(SETTINGS, true);
@@ -94,6 +98,10 @@ final class ServedNode implements AutoCloseable {
 
     static ServedNode start(CacheSettings settings) {
         return new ServedNode(SETTINGS, settings, true, 2, true);
+    }
+
+    static ServedNode start(HttpSettings settings, CacheSettings cacheSettings) {
+        return new ServedNode(settings, cacheSettings, true, 2, true);
     }
 
     static ServedNode start(Keyspace keys) {
@@ -209,6 +217,15 @@ final class ServedNode implements AutoCloseable {
 
     int port() {
         return remotePort != 0 ? remotePort : endpoint.port();
+    }
+
+    /** What clients hold in the buffers. Any rest fails the test when it closes the node. */
+    long heldBytes() {
+        return heldBytesOfProcess() - heldBeforeBytes;
+    }
+
+    private static long heldBytesOfProcess() {
+        return BufferBudget.ofProcess().usedBytes() + RequestQuota.usedBytes();
     }
 
     /** A response. */
@@ -341,7 +358,13 @@ final class ServedNode implements AutoCloseable {
         if (blobs != null) {
             await(blobs.close());
         }
-        await(vertx.close());
+        try {
+            if (heldBytes() > 0) {
+                Patience.soon().alias("no memory stays leased").until(this::heldBytes, bytes -> bytes <= 0);
+            }
+        } finally {
+            await(vertx.close());
+        }
         if (!undescribed.isEmpty()) {
             throw new AssertionError(OpenApi.PATH + " lacks these responses: " + undescribed);
         }

@@ -14,16 +14,16 @@ import java.util.function.Supplier;
  * @param statuses what a client may get that is alone. A reply of the Redis port counts as 200, and an error as 400
  * @param crowd how many clients send it at once; 0 to derive that from its size
  */
-record Call(
+public record Call(
         String name, String line, String type, Supplier<String> body, List<Call> needs, String statuses, int crowd) {
 
     static final String RESP = "RESP";
 
-    static Call of(String name, String line, Supplier<String> body) {
+    public static Call of(String name, String line, Supplier<String> body) {
         return new Call(name, line, "application/json", body, List.of(), "20.", 0);
     }
 
-    static Call of(String name, String line) {
+    public static Call of(String name, String line) {
         return of(name, line, () -> "");
     }
 
@@ -41,6 +41,15 @@ record Call(
 
     Call by(int clients) {
         return new Call(name, line, type, body, needs, statuses, clients);
+    }
+
+    /** The same call with a body that is built only once. */
+    Call cached() {
+        return withBody(body.get());
+    }
+
+    Call withBody(String text) {
+        return new Call(name, line, type, () -> text, needs, statuses, crowd);
     }
 
     boolean isResp() {

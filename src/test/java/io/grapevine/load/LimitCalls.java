@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * The requests that take each operation of {@link Route} to its documented limits. A new route gets the longest key and
  * page by itself. If it takes a body or returns values, {@link #all} fails until it has requests here.
  */
-final class LimitCalls {
+public final class LimitCalls {
 
     private static final int MIB = 1 << 20;
     /** Bodies of just under the documented limit, and of what a full pod of 256 MiB has to accept, in MB. */
@@ -81,14 +81,53 @@ final class LimitCalls {
                     throw new AssertionError(
                             "add the largest requests of " + operation.method() + " " + route + " to LimitCalls");
                 }
-                calls.addAll(own.isEmpty() ? List.of(generic(route, operation)) : own);
+                calls.addAll(own.isEmpty() ? List.of(generic(route, operation, MIB - 100)) : own);
             }
         }
         calls.addAll(ofRedisPort());
         return calls;
     }
 
-    private static Call generic(Route route, Operation operation) {
+    /** One call of each HTTP operation, which needs a lease if the operation can, and is cheap enough to repeat. */
+    public static List<Call> oneOfEachOperation() {
+        return Stream.of(Route.values())
+                .flatMap(route -> route.operations().stream().map(operation -> moderate(route, operation)))
+                .map(Call::cached)
+                .toList();
+    }
+
+    private static Call moderate(Route route, Operation operation) {
+        List<Call> largest = atLimits(operation.method().name(), route);
+        Call call = largest.isEmpty() ? generic(route, operation, 20_000) : largest.get(0);
+        String value = text(100_000);
+        return switch (operation.method() + " " + route) {
+            case "POST ENTRY", "PATCH ENTRY" -> call.withBody("{\"a\":" + value + "}");
+            case "POST BATCH_GET", "POST BATCH_DELETE" -> call.withBody(batch(20, i -> key(longKey(i))));
+            case "POST BATCH_PUT" -> call.withBody(batch(20, i -> item(longKey(i), 1_000)));
+            case "POST RESTORE" -> call.withBody(restore(1));
+            case "POST REDIS" -> call.withBody("[\"ECHO\"," + value + "]");
+            case "POST REDIS_COMMAND" -> call.withBody("[[\"ECHO\"," + value + "]]");
+            case "POST SET" -> call.withBody("{\"key\":\"load/set\",\"ttl\":9,\"value\":" + value + "}");
+            case "PUT CACHE" -> call.withBody("{\"duration\":\"9000000000\",\"value\":" + value + "}");
+            case "PUT BLOB", "PUT CACHE_MEMBERS" -> call.withBody(value);
+            default -> call;
+        };
+    }
+
+    /** Commands that hold memory in each way: as a request, as a reply, in a transaction, and while they block. */
+    static List<Call> holdingCommands() {
+        String value = "v".repeat(500_000);
+        return Stream.of(
+                        command("SET", "load/k", value),
+                        command("GETEX", "load/zeros/0", "EX", "999").repeat(8),
+                        command("MULTI") + command("SET", "load/k", value),
+                        command("PING") + command("BLPOP", "load/empty", "0") + command("ECHO", "e".repeat(9_000)))
+                .map(text -> Call.of(text.substring(8, 12).strip(), Call.RESP, () -> text)
+                        .after(ZEROS[0]))
+                .toList();
+    }
+
+    private static Call generic(Route route, Operation operation, int bodyBytes) {
         boolean changes = operation.has(Trait.CHANGES);
         List<String> query = new ArrayList<>();
         for (Parameter parameter : operation.parameters()) {
@@ -108,7 +147,7 @@ final class LimitCalls {
         return Call.of(
                         "generic",
                         operation.method() + " " + path + "?" + String.join("&", query),
-                        () -> changes && route != Route.ROOT ? start + name(MIB - 100) + "\":1}" : "")
+                        () -> changes && route != Route.ROOT ? start + name(bodyBytes) + "\":1}" : "")
                 .gets("20.|40[049]|412")
                 .by(route == Route.BACKUP || route == Route.VERIFY ? 2 : changes ? 4 : 12);
     }
@@ -180,8 +219,14 @@ final class LimitCalls {
                         Call.of("assured", line, () -> batch(ASSURED, i -> item("load/put/" + i, 1_000_000))),
                         Call.of("longest", line, () -> batch(LONGEST, i -> item("load/put/" + i, 1_000_000)))
                                 .gets(OK_OR_TOO_LARGE),
-                        Call.of("about the limit", line, () -> batch(9, i -> item("load/put/" + i, 1_000_000)))
+                        Call.of("about the limit", line, () -> batch(12, i -> item("load/put/" + i, 1_000_000)))
                                 .gets(OK_OR_TOO_LARGE),
+                        Call.of(
+                                        "one long base64",
+                                        line,
+                                        () -> batch(1, i -> "{\"key\":\"load/k\",\"base64\":" + text(12_000_000) + "}"))
+                                .gets(OK_OR_TOO_LARGE)
+                                .by(2),
                         Call.of("one assured value", line, () -> batch(1, i -> item("load/k", ASSURED * 1_000_000))),
                         Call.of("one longest value", line, () -> batch(1, i -> item("load/k", LONGEST * 1_000_000)))
                                 .gets(OK_OR_TOO_LARGE),
@@ -205,9 +250,9 @@ final class LimitCalls {
                         .by(8));
             case "POST RESTORE" ->
                 List.of(
+                        Call.of("batch", line + "?overwrite=true", () -> restore(4)),
                         Call.of("about the limit", line + "?overwrite=true", () -> restore(9))
                                 .gets(OK_OR_TOO_LARGE),
-                        Call.of("batch", line + "?overwrite=true", () -> restore(4)),
                         Call.of("longest", line + "?overwrite=true", () -> restore(80))
                                 .gets(OK_OR_TOO_LARGE)
                                 .by(1));
@@ -295,6 +340,8 @@ final class LimitCalls {
                 Call.of("long name", Call.RESP, () -> command(name(COMMAND_BYTES)))
                         .gets("400"),
                 Call.of("many values", Call.RESP, () -> longWrite("MSET")).gets("200|400"),
+                Call.of("longest of values", Call.RESP, () -> command(mset(115)))
+                        .gets("200|400"),
                 Call.of("many fields", Call.RESP, () -> longWrite("HSET", "load/fields"))
                         .gets("200|400"),
                 Call.of("long option", Call.RESP, () -> command("CLIENT", name(COMMAND_BYTES)))
@@ -359,6 +406,26 @@ final class LimitCalls {
                         "new script",
                         Call.RESP,
                         () -> command("EVAL", "local f --" + name(40) + "\n" + "f=function()end ".repeat(4_000), "0")));
+    }
+
+    /** What earlier releases served in a pod of 256 MiB that was filled to 80 % with values of 100 kB. */
+    static List<Call> servedBefore() {
+        return List.of(
+                Call.of("mset", Call.RESP, () -> command(mset(160))),
+                Call.of("mset", "POST /v1/redis", () -> "[\"" + String.join("\",\"", mset(80)) + "\"]"),
+                Call.of("batch", "POST /v1/batch/put", () -> batch(160, i -> item(filledKey(i), 100_000))),
+                Call.of("patch", "PATCH /v1/entries/patched", () -> "{\"a\":" + numbers(120_000) + "}")
+                        .typed("application/merge-patch+json"));
+    }
+
+    private static String[] mset(int count) {
+        Stream<String> pairs =
+                IntStream.range(0, count).boxed().flatMap(i -> Stream.of(filledKey(i), "v".repeat(100_000)));
+        return Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new);
+    }
+
+    private static String filledKey(int number) {
+        return "fill/" + number / 10 + "/" + number % 10;
     }
 
     /** Writes about a megabyte of new entries. */

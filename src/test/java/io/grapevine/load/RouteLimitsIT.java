@@ -3,13 +3,20 @@ package io.grapevine.load;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.io.Closer;
 import io.grapevine.config.MemoryPlan;
+import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.load.UnfinishedCall.Abort;
+import io.grapevine.load.UnfinishedCall.Stage;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.Http2Client;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.TestSize;
+import java.io.EOFException;
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A full node with the memory of a small or default pod takes the {@link RouteLoad}. Every request gets a whole answer
  * or a refusal, none waits for memory in vain, and afterwards the buffers are free and the heap has its earlier size.
+ * Clients that abort a request at any stage leave no memory leased.
  */
 final class RouteLimitsIT {
 
     private static final Path JCMD = Path.of(System.getProperty("java.home"), "bin", "jcmd");
+    private static final Call UPLOAD =
+            Call.of("upload", "POST /v1/batch/put", () -> " ".repeat(1_500_000)).cached();
 
     @ParameterizedTest
     @ValueSource(longs = {256 << 20, 1 << 30})
@@ -63,6 +73,91 @@ final class RouteLimitsIT {
             // Eviction has left gaps in the pages, and the change log and the cache of parsed documents have filled.
             assertThat(afterBytes).isLessThan(beforeBytes + MemoryPlan.heapBytes(limitBytes) / 4);
         }
+    }
+
+    @Test
+    void aSmallPodServesLargeWritesAndSurvivesClientsThatAbort(@TempDir Path directory) throws Exception {
+        List<Integer> ports = Ports.free(3);
+        try (NodeProcess node = start(MemoryPlan.MIN_LIMIT_BYTES, directory, ports)) {
+            node.awaitReady();
+            RouteLoad load = new RouteLoad(node.client().base() + "#" + ports.get(1), "");
+            for (int megabyte = 0; megabyte < 34; megabyte++) {
+                load.sendAlone(LimitCalls.filler(megabyte, 100_000));
+            }
+            for (Call call : LimitCalls.servedBefore()) {
+                load.sendAlone(call);
+            }
+            load.sendAlone(Call.of("clean up", "DELETE /v1/entries/patched"));
+
+            load.fill(20_000);
+            List<Call> calls = new ArrayList<>(LimitCalls.oneOfEachOperation());
+            calls.addAll(LimitCalls.holdingCommands());
+            for (Call call : calls) {
+                for (Call write : call.needs()) {
+                    load.sendAlone(write);
+                }
+                abortAtEachStage(node, ports, call);
+            }
+            for (int cookieBytes : new int[] {1, 3_000}) {
+                leaveShortResponsesUnread(node, load, ports.get(0), cookieBytes);
+            }
+            assertThat(node.outputOfItsOwn()).doesNotContain("ERROR", "OutOf");
+        }
+    }
+
+    private static void abortAtEachStage(NodeProcess node, List<Integer> ports, Call call) throws IOException {
+        int port = ports.get(call.isResp() ? 1 : 0);
+        List<Abort> aborts = call.isResp() ? List.of(Abort.CLOSE, Abort.RESET) : List.of(Abort.values());
+        try (Closer open = Closer.create()) {
+            // These uploads take the budget and its overdraft, so the first clients leave while they wait for memory.
+            try (Closer uploads = Closer.create()) {
+                for (int i = 0; i < 2; i++) {
+                    uploads.register(new UnfinishedCall(ports.get(0), UPLOAD, Stage.IN_BODY, Abort.HTTP2_CLOSE));
+                }
+                for (Abort abort : aborts) {
+                    open.register(new UnfinishedCall(port, call, Stage.IN_BODY, abort))
+                            .abort();
+                }
+            }
+            for (Stage stage : Stage.values()) {
+                for (Abort abort : aborts) {
+                    open.register(new UnfinishedCall(port, call, stage, abort)).abort();
+                }
+            }
+            awaitEmptyBuffers(node, call.toString());
+        }
+    }
+
+    private static void leaveShortResponsesUnread(NodeProcess node, RouteLoad load, int port, int cookieBytes)
+            throws Exception {
+        load.sendAlone(Call.of("page", "PUT /v1/entries/page", () -> "p".repeat(4_000)));
+        try (Closer open = Closer.create()) {
+            for (int i = 0; i < 100; i++) {
+                Http2Client client = open.register(new Http2Client(port));
+                try {
+                    for (int stream = 0; stream < HttpSettings.MAX_HTTP2_STREAMS; stream++) {
+                        client.request("GET /v1/entries/page", false, "cookie", "c".repeat(cookieBytes));
+                    }
+                    client.ping();
+                } catch (SocketException | EOFException e) {
+                    // The node disconnects a client that does not even read its refusals.
+                }
+            }
+            Http2Client reader = open.register(new Http2Client(port));
+            List<Http2Client.Stream> reads = new ArrayList<>();
+            for (int i = 0; i < 16; i++) {
+                reads.add(reader.request("GET /v1/entries/page", false));
+            }
+            for (Http2Client.Stream read : reads) {
+                assertThat(reader.finish(read)).isEqualTo(200);
+            }
+            load.sendAlone(Call.of("large", "PUT /v1/entries/large", () -> "v".repeat(1_000_000)));
+        }
+        awaitEmptyBuffers(node, "unread responses");
+    }
+
+    private static void awaitEmptyBuffers(NodeProcess node, String after) {
+        Patience.soon().alias(after).until(() -> node.client().metric("grapevine_client_buffers_bytes") == 0);
     }
 
     @Test

@@ -46,7 +46,7 @@ final class BlobBody {
         }
         timer = exchange.loop().vertx().setPeriodic(CHECK_MILLIS, id -> refuseIfOverdue());
         request.handler(this::onChunk).endHandler(end -> onEnd()).exceptionHandler(failure -> onDisconnected());
-        exchange.response().closeHandler(closed -> onDisconnected());
+        exchange.onClose(this::onDisconnected);
         request.resume();
     }
 

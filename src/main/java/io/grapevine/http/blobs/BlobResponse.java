@@ -26,7 +26,7 @@ final class BlobResponse {
 
     /** Answers as soon as the first bytes are there, so that a blob that cannot be read is an error and not a broken answer. */
     void begin(int status, AsciiString contentType, long length) {
-        exchange.response().closeHandler(closed -> download.close());
+        exchange.onClose(download::close);
         download.next().onComplete(first -> {
             if (first.failed()) {
                 download.close();

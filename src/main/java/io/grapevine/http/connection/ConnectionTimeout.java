@@ -1,6 +1,7 @@
 package io.grapevine.http.connection;
 
 import io.grapevine.base.TransferRate;
+import io.grapevine.http.exchange.Http2Streams;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,13 +11,18 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.impl.HttpServerConnection;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Closes idle connections, and those whose client reads responses or sends requests slower than {@link TransferRate} allows.
  *
  * <p>It replaces Netty's idle handler, which counts a response as progress only when all of it was sent, and so would cut every download
- * that takes longer than the timeout. For one connection, on its event loop.
+ * that takes longer than the timeout.
+ *
+ * <p>An idle HTTP/2 connection first gets GOAWAY, and a request that was already on its way is still answered. For one
+ * connection, on its event loop.
  */
 public final class ConnectionTimeout extends ChannelDuplexHandler {
 
@@ -26,8 +32,12 @@ public final class ConnectionTimeout extends ChannelDuplexHandler {
      * 408.
      */
     private static final long REFUSAL_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** How long a request may take to arrive that was sent before the client saw the GOAWAY. */
+    private static final long GO_AWAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final long timeoutNanos;
+    private @Nullable Future<?> nextCheck;
+    private boolean isGoingAway;
     private long activeNanos = System.nanoTime();
 
     /** Bytes written to the connection since it opened, sent or not. */
@@ -63,6 +73,14 @@ public final class ConnectionTimeout extends ChannelDuplexHandler {
         checkLater(context, timeoutNanos / CHECKS_PER_TIMEOUT);
     }
 
+    /** The timer would keep a closed connection in memory. */
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (nextCheck != null) {
+            nextCheck.cancel(false);
+        }
+    }
+
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof ByteBuf bytes) {
@@ -96,7 +114,7 @@ public final class ConnectionTimeout extends ChannelDuplexHandler {
     }
 
     private void checkLater(ChannelHandlerContext context, long delayNanos) {
-        context.executor().schedule(() -> check(context), delayNanos, TimeUnit.NANOSECONDS);
+        nextCheck = context.executor().schedule(() -> check(context), delayNanos, TimeUnit.NANOSECONDS);
     }
 
     private void check(ChannelHandlerContext context) {
@@ -118,7 +136,13 @@ public final class ConnectionTimeout extends ChannelDuplexHandler {
             sentBeforeBytes = sent;
         }
         long restNanos = activeNanos + timeoutNanos + (readBytes > 0 ? REFUSAL_NANOS : 0) - now;
-        if (restNanos <= 0 || takesTooSlowly(now) || asksTooSlowly(now)) {
+        boolean isOverdue = restNanos <= 0 || takesTooSlowly(now) || asksTooSlowly(now);
+        Http2Streams streams = Http2Streams.of(context.channel());
+        if (isOverdue && streams != null && !sending && !isGoingAway) {
+            isGoingAway = true;
+            OpenConnections.goAway(context.channel());
+            checkLater(context, GO_AWAY_NANOS);
+        } else if (isOverdue || isGoingAway && streams != null && streams.openCount() == 0 && !sending) {
             // Closing from this handler skips Vert.x, which would first wait until the client has read everything.
             context.close();
         } else {

@@ -130,7 +130,7 @@ public final class OpenConnections {
     }
 
     /** Sends GOAWAY, so that the client opens no more streams. The open ones are still answered (RFC 9113 §6.8). */
-    private static void goAway(Channel channel) {
+    static void goAway(Channel channel) {
         ChannelHandlerContext context = channel.pipeline().context(Http2ConnectionHandler.class);
         if (context != null && !((Http2ConnectionHandler) context.handler()).connection().goAwaySent()) {
             ((Http2ConnectionHandler) context.handler())

@@ -44,7 +44,7 @@ public final class DisperseApi {
         if (bytes == null) {
             Refusal.disperse(exchange, 400);
         } else if (RequiredRight.isForMembers(exchange, bytes)) {
-            answerMembers(new HttpExchange(loop, exchange.request(), Route.CACHE_MEMBERS));
+            answerMembers(exchange.reroute(Route.CACHE_MEMBERS));
         } else if (reads) {
             get(exchange, bytes);
         } else if (method == HttpMethod.PUT) {

@@ -32,10 +32,12 @@ public final class BodyReader {
 
     private final BufferBudget budget = BufferBudget.ofProcess();
     private final long timeoutNanos;
+    private final long stallNanos;
     private final Set<Body> receiving = new LinkedHashSet<>();
 
-    BodyReader(long timeoutMillis) {
-        timeoutNanos = timeoutMillis * 1_000_000;
+    BodyReader(HttpSettings settings) {
+        timeoutNanos = settings.bodyTimeoutMillis() * 1_000_000L;
+        stallNanos = settings.stallTimeoutMillis() * 1_000_000L;
     }
 
     /**
@@ -45,6 +47,10 @@ public final class BodyReader {
      * @param tooLong the detail of the 413
      */
     public void read(HttpExchange exchange, int maxBytes, String tooLong, Consumer<byte[]> whole) {
+        if (exchange.isClosed()) {
+            // The client has left while its token was checked.
+            return;
+        }
         exchange.memory().forbidRetry();
         HttpServerRequest request = exchange.request();
         MultiMap headers = request.headers();
@@ -68,7 +74,12 @@ public final class BodyReader {
     private static boolean refuseIfHeapIsShort(HttpExchange exchange, long bytes) {
         ByteKeyCache cache = exchange.loop().cache();
         long leastBytes = (long) cache.maxValueBytes() + HttpSettings.MAX_HEADER_BYTES;
-        long maxBytes = bytes <= leastBytes ? leastBytes : Math.max(leastBytes, SmallHeap.requestBytes(cache.bytes()));
+        if (bytes <= leastBytes) {
+            return false;
+        }
+        long maxBytes = Math.max(leastBytes, exchange.route() == Route.BATCH_PUT
+                ? SmallHeap.batchBytes(cache.bytes())
+                : SmallHeap.requestBytes(cache.bytes()));
         if (bytes > maxBytes) {
             exchange.refuseBody(413, "the body has more than " + maxBytes + " bytes, which is what the node's memory"
                     + " allows beside its entries; send less at once, or give the node more memory");
@@ -98,16 +109,17 @@ public final class BodyReader {
     }
 
     /** Answers 408 to requests whose bodies have stopped or arrive too slowly, and 503 to those that have waited as long for memory. */
-    void refuseOverdue(long nanos) {
-        List<Body> overdue = receiving.stream().filter(body -> body.isOverdue(nanos)).toList();
+    void refuseOverdue(long nanos, boolean isBudgetShort) {
+        List<Body> overdue = receiving.stream().filter(body -> body.isOverdue(nanos, isBudgetShort)).toList();
         for (Body body : overdue) {
             boolean waited = body.waiting;
+            long pauseMillis = body.maxPauseNanos(isBudgetShort) / 1_000_000;
             body.end();
             if (waited) {
                 body.refuseForMemory(timeoutNanos / 1_000_000);
                 continue;
             }
-            body.exchange.refuseBody(408, "no byte of the body arrived for " + timeoutNanos / 1_000_000 + " ms, or it came slower than "
+            body.exchange.refuseBody(408, "no byte of the body arrived for " + pauseMillis + " ms, or it came slower than "
                     + TransferRate.MIN_BYTES_PER_SECOND + " bytes/s");
         }
     }
@@ -226,8 +238,13 @@ public final class BodyReader {
             }
         }
 
-        boolean isOverdue(long nanos) {
-            return nanos - lastNanos >= timeoutNanos || TransferRate.isTooSlow(pieces.length(), nanos - startNanos, timeoutNanos);
+        long maxPauseNanos(boolean isBudgetShort) {
+            return isBudgetShort && !waiting && exchange.memory().hasLease() ? stallNanos : timeoutNanos;
+        }
+
+        boolean isOverdue(long nanos, boolean isBudgetShort) {
+            return nanos - lastNanos >= maxPauseNanos(isBudgetShort)
+                    || TransferRate.isTooSlow(pieces.length(), nanos - startNanos, timeoutNanos);
         }
 
         /** Drops what has arrived. */

@@ -316,6 +316,11 @@ public final class ConsistentRequests {
                 }
             });
             written.forEach(result -> waits.add(cache.consistency().awaitAcks(result, acks, onReached)));
+            exchange.onClose(() -> {
+                // The timer would keep the values of a cancelled request in memory.
+                loop.vertx().cancelTimer(timer);
+                end();
+            });
         }
 
         private void end() {

@@ -18,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  *     the oldest waiting request is next. With a second lease, a request could wait for its own overdraft.
  * <li><b>A read drops a response that finds no room</b>, and runs again when there is some.
  * <li><b>A write reserves its response before it changes anything</b>, so a 413 or 503 leaves no trace.
- * <li><b>The lease ends with the exchange.</b> Handlers do not release it.
+ * <li><b>The lease ends with the exchange.</b> That is when its response has left, or its stream or connection has
+ *     closed. Handlers do not release it.
+ * <li><b>What needs no lease counts in the {@link RequestQuota}</b>, for HTTP/2 until the stream has closed.
  * </ul>
  */
 public final class ExchangeMemory {
@@ -41,10 +43,45 @@ public final class ExchangeMemory {
     private long timer = NO_TIMER;
     private long waitedNanos;
     private int pinCount;
+    private boolean isTracked;
     private boolean isEnded;
+    /** Null unless the request counts in the {@link RequestQuota}. */
+    private RequestQuota.@Nullable Admission admission;
+
+    private int quotaBytes;
 
     ExchangeMemory(HttpExchange exchange) {
         this.exchange = exchange;
+    }
+
+    /** Counts a new request. Returns false if that has ended its connection. */
+    public boolean countRequest() {
+        quotaBytes = RequestQuota.bytesOf(exchange.request());
+        if (!exchange.isHttp2() && quotaBytes <= RequestQuota.FREE_BYTES) {
+            return true;
+        }
+        RequestQuota.Admission decided = RequestQuota.of(exchange.channel()).acquire(quotaBytes);
+        admission = decided;
+        track();
+        Http2Streams streams =
+                decided == RequestQuota.Admission.DISCONNECT ? Http2Streams.of(exchange.channel()) : null;
+        if (streams != null) {
+            exchange.loop().reportCut(exchange.route(), RequestQuota.MAX_BYTES);
+            streams.disconnect();
+        }
+        return streams == null;
+    }
+
+    /** Returns whether it has refused the request, because too many are open. */
+    public boolean refuseIfOverQuota() {
+        if (admission == null || admission == RequestQuota.Admission.ADMIT) {
+            return false;
+        }
+        String detail = "open requests and their headers have filled the node's " + (RequestQuota.MAX_BYTES >> 20)
+                + " MiB for them; send fewer at once, or give the node more memory";
+        exchange.endConnection();
+        exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, detail);
+        return true;
     }
 
     // ---- for handlers
@@ -76,7 +113,7 @@ public final class ExchangeMemory {
     public boolean reserve(long bytes) {
         long neededBytes = retryBytes + bytes;
         return neededBytes <= BufferBudget.FREE_BYTES
-                || !exchange.isClosed() && (lease().tryGrow(neededBytes) || resize(neededBytes));
+                || !isEnded && !exchange.isClosed() && (lease().tryGrow(neededBytes) || resize(neededBytes));
     }
 
     /**
@@ -155,6 +192,17 @@ public final class ExchangeMemory {
 
     // ---- for the exchange
 
+    boolean hasLease() {
+        return lease != null && lease.isActive();
+    }
+
+    /** Answers 503 if the request waits for room for its response. */
+    void refuseIfWaiting() {
+        if (timer != NO_TIMER) {
+            refuse(0);
+        }
+    }
+
     /** The request is about to change something, or to consume its body. */
     void forbidRetry() {
         retry = null;
@@ -164,6 +212,7 @@ public final class ExchangeMemory {
     boolean requestBody(long heldBytes, long neededBytes, Runnable askAgain) {
         boolean granted = lease().request(heldBytes, neededBytes);
         onGranted = granted ? null : askAgain;
+        releaseIfUnused();
         return granted;
     }
 
@@ -220,13 +269,24 @@ public final class ExchangeMemory {
     private BufferBudget.Lease lease() {
         if (lease == null) {
             lease = BUDGET.lease(exchange.executor(), this::resume);
-            isEnded = exchange.isClosed();
-            if (!isEnded) {
-                // Vert.x also calls this handler if the connection or stream closes first.
-                exchange.response().endHandler(ended -> end());
-            }
+            track();
         }
         return lease;
+    }
+
+    /** Begins to watch for the end of the exchange. Small HTTP/1 requests hold nothing, and never get here. */
+    private void track() {
+        if (isTracked) {
+            return;
+        }
+        isTracked = true;
+        if (exchange.response().ended() || exchange.response().closed()) {
+            end();
+        } else {
+            exchange.loop().responseTimeouts().add(exchange);
+            exchange.response().endHandler(ended -> end());
+            exchange.onClose(this::end);
+        }
     }
 
     private void resume() {
@@ -254,8 +314,18 @@ public final class ExchangeMemory {
     }
 
     private void releaseIfUnused() {
-        if (isEnded && pinCount == 0 && lease != null) {
+        if (!isEnded || pinCount > 0 || !isTracked) {
+            return;
+        }
+        if (lease != null) {
             lease.release();
+        }
+        if (!exchange.isHttp2() || exchange.response().closed()) {
+            exchange.loop().responseTimeouts().remove(exchange);
+            if (admission != null) {
+                RequestQuota.of(exchange.channel()).release(admission, quotaBytes);
+                admission = null;
+            }
         }
     }
 }

@@ -51,6 +51,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerConnection;
 import io.vertx.core.internal.buffer.BufferInternal;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Executor;
@@ -69,9 +70,11 @@ public final class HttpExchange {
     /** RFC 9113 §8.1: the response is complete, and the rest of the request is not needed. */
     private static final long HTTP2_NO_ERROR = 0;
 
+    private static final AsciiString KEEP_ALIVE = AsciiString.cached("keep-alive");
+
     private final HttpLoop loop;
     private final HttpServerRequest request;
-    private final Route route;
+    private Route route;
     private long begunNanos;
     private final ExchangeMemory memory = new ExchangeMemory(this);
     /** Null if the request needs no right. */
@@ -94,6 +97,12 @@ public final class HttpExchange {
     private Staleness staleness;
     /** Whether the leader or a majority has confirmed the answer, so that the state of this node does not matter. */
     private boolean isConfirmed;
+    /** Null until something waits for the stream or connection to close. */
+    private @Nullable List<Runnable> closeListeners;
+    /** Sends the response that waits at the {@link ReplyGate}. */
+    private @Nullable Step heldResponse;
+    /** How many writes to the response have not reached the socket. */
+    private int unsentCount;
 
     public HttpExchange(HttpLoop loop, HttpServerRequest request, Route route) {
         this.loop = loop;
@@ -139,6 +148,21 @@ public final class HttpExchange {
         return route;
     }
 
+    /** Continues as a request for another route, which only the handler could tell from this one. */
+    public HttpExchange reroute(Route actual) {
+        route = actual;
+        memory.forbidRetry();
+        return this;
+    }
+
+    boolean isHttp2() {
+        return request.version() == HttpVersion.HTTP_2;
+    }
+
+    int streamId() {
+        return (int) request.streamId();
+    }
+
     /** The raw path, up to the end of the key if it has one. */
     public String path() {
         return route.untilKey(RequestTarget.path(request.uri()));
@@ -178,6 +202,37 @@ public final class HttpExchange {
     /** Whether the response has ended or the connection is closed. */
     public boolean isClosed() {
         return isAnswered || response().ended() || response().closed();
+    }
+
+    /**
+     * Runs a listener when the client leaves before the response has ended, or at once if it has left. With HTTP/2, it
+     * also runs after a complete response. Vert.x has room for only one such handler, and never calls a late one.
+     */
+    public void onClose(Runnable listener) {
+        if (response().closed()) {
+            listener.run();
+        } else if (closeListeners != null) {
+            closeListeners.add(listener);
+        } else if (!response().ended()) {
+            List<Runnable> listeners = new ArrayList<>(2);
+            listeners.add(listener);
+            closeListeners = listeners;
+            response().closeHandler(closed -> {
+                heldResponse = null;
+                listeners.forEach(Runnable::run);
+            });
+        }
+    }
+
+    /** Whether the client has to read, or to end a request that was already answered. */
+    boolean waitsForClient() {
+        return unsentCount > 0 || isHttp2() && response().ended() && !response().closed();
+    }
+
+    /** Whether the socket, and the flow control of HTTP/2, take more of the response. */
+    boolean isWritable() {
+        Http2Streams streams = Http2Streams.of(channel());
+        return streams == null ? channel().isWritable() : streams.isWritable(streamId());
     }
 
     public HttpExchange header(CharSequence name, CharSequence value) {
@@ -282,7 +337,13 @@ public final class HttpExchange {
 
     /** Cuts the response if this write to it fails, because the client would take the next response for its rest. */
     public Future<Void> watch(Future<Void> write) {
-        return write.onFailure(this::onWriteFailed);
+        unsentCount++;
+        return write.onComplete((sent, failure) -> {
+            unsentCount--;
+            if (failure != null) {
+                onWriteFailed(failure);
+            }
+        });
     }
 
     private void onWriteFailed(Throwable failure) {
@@ -294,7 +355,7 @@ public final class HttpExchange {
 
     /** As {@link #cutBody}, and drops what the client has not taken yet. */
     void abort() {
-        if (request.version() == HttpVersion.HTTP_2) {
+        if (isHttp2()) {
             cutBody();
         } else {
             memory.end();
@@ -332,10 +393,12 @@ public final class HttpExchange {
 
     /** Ends the connection, or only the stream for HTTP/2, so that the client sees that the body is not complete. */
     public void cutBody() {
-        memory.end();
-        if (request.version() == HttpVersion.HTTP_2) {
-            response().reset();
+        Http2Streams streams = Http2Streams.of(channel());
+        if (streams != null) {
+            // The stream keeps its memory until the reset has left, and closes then.
+            streams.reset(streamId());
         } else {
+            memory.end();
             request.connection().close();
         }
     }
@@ -408,12 +471,22 @@ public final class HttpExchange {
     /** Returns false if the response to a write may leave now. Otherwise {@code send} runs when it may. */
     private boolean hold(Step send) {
         hasWritten = false;
+        // In a field, so that the body is freed together with its lease if the client leaves.
+        heldResponse = send;
         Runnable release = () -> {
             // What the event loop has written meanwhile is not this request's.
             loop.replyGate().takeWritten();
-            runGuarded(send);
+            Step held = heldResponse;
+            heldResponse = null;
+            if (held != null) {
+                runGuarded(held);
+            }
         };
-        return synced ? loop.replyGate().delay(release) : loop.replyGate().hold(release);
+        boolean isHeld = synced ? loop.replyGate().delay(release) : loop.replyGate().hold(release);
+        if (!isHeld) {
+            heldResponse = null;
+        }
+        return isHeld;
     }
 
     /** Writes a key of either kind. {@code then} runs at once for a merged key, and when the leader has answered for a strong one. */
@@ -679,6 +752,9 @@ public final class HttpExchange {
         // A client that expects 100 Continue and gets an error may or may not send its body, so the start of its next request is unknown.
         closing |= status >= 400 && !continued && request.headers().contains(HttpHeaders.EXPECT);
         response.setStatusCode(status).putHeader(HttpHeaders.DATE, loop.date());
+        if (!closing && !isHttp2() && request.headers().contains(HttpHeaders.CONNECTION, KEEP_ALIVE, true)) {
+            response.putHeader(HttpHeaders.CONNECTION, KEEP_ALIVE).putHeader(KEEP_ALIVE, loop.keepAliveHint());
+        }
         if (status == 503 && !isOutcomeUnknown) {
             response.putHeader(RetryHeaders.REFUSED, "true");
         }
@@ -690,7 +766,7 @@ public final class HttpExchange {
         if ((request.method() == HttpMethod.GET || isHead()) && !response.headers().contains(HttpHeaders.CACHE_CONTROL)) {
             response.putHeader(HttpHeaders.CACHE_CONTROL, Freshness.NO_CACHE);
         }
-        if (closing && request.version() != HttpVersion.HTTP_2) {
+        if (closing && !isHttp2()) {
             response.putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
             loop.end(request.connection());
         }
@@ -755,7 +831,7 @@ public final class HttpExchange {
      * client can read the response.
      */
     private void close() {
-        boolean http2 = request.version() == HttpVersion.HTTP_2;
+        boolean http2 = isHttp2();
         if (request.isEnded()) {
             if (!http2) {
                 request.connection().close();

@@ -14,6 +14,8 @@ import io.grapevine.http.syntax.Freshness;
 import io.grapevine.http.syntax.MediaTypes;
 import io.grapevine.http.syntax.RefusedRequestException;
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.util.AsciiString;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
@@ -47,6 +49,8 @@ public final class HttpLoop {
     private final Freshness freshness;
     private final MediaTypes mediaTypes = new MediaTypes();
     private final BodyReader bodies;
+    private final ResponseTimeouts responseTimeouts;
+    private final AsciiString keepAliveHint;
     private final Set<HttpConnection> ending = new HashSet<>();
     private final Meters meters;
     private final RequestWatch watch;
@@ -64,7 +68,9 @@ public final class HttpLoop {
         this.writes = new WriteBatcher<>(service.cache(), replyGate, failure -> {});
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
-        this.bodies = new BodyReader(settings.bodyTimeoutMillis());
+        this.bodies = new BodyReader(settings);
+        this.responseTimeouts = new ResponseTimeouts(settings);
+        this.keepAliveHint = new AsciiString(settings.keepAliveHint());
         RequestTraffic traffic = service.cache().sampling().requests();
         this.meters = new Meters(service.meters(), service.cache().httpReads(), traffic);
         this.watch = new RequestWatch(traffic, service.cluster().nodeName());
@@ -110,6 +116,14 @@ public final class HttpLoop {
 
     public BodyReader bodies() {
         return bodies;
+    }
+
+    ResponseTimeouts responseTimeouts() {
+        return responseTimeouts;
+    }
+
+    public AsciiString keepAliveHint() {
+        return keepAliveHint;
     }
 
     /** Marks a connection as ending: the response being sent is its last, and later requests on it are ignored (RFC 9112 §9.6). */
@@ -181,6 +195,10 @@ public final class HttpLoop {
 
     /** Logs that a connection has ended because of an error in the node. */
     public static void onConnectionFailed(Throwable failure) {
+        if (failure instanceof Http2Exception broken && broken.error() != Http2Error.INTERNAL_ERROR) {
+            // The client has violated the protocol, or has cancelled too many streams. GOAWAY tells it so.
+            return;
+        }
         // The decoder throws the other two for malformed requests, which get their answer from InvalidRequest.
         if (!HangUp.isReasonOf(failure) && !(failure instanceof IllegalArgumentException || failure instanceof RefusedRequestException)) {
             LOG.atError().addKeyValue(LogContext.EVENT, "request-failed").setCause(failure).log("a connection failed on the HTTP port");
@@ -202,7 +220,8 @@ public final class HttpLoop {
     /** Called once a second. */
     public void onSecond() {
         date = currentDate();
-        bodies.refuseOverdue(System.nanoTime());
+        responseTimeouts.check(System.nanoTime());
+        bodies.refuseOverdue(System.nanoTime(), responseTimeouts.isBudgetShort());
     }
 
     public static AsciiString currentDate() {

@@ -36,6 +36,7 @@ public record HttpSettings(
 
     private static final int IDLE_TIMEOUT_MILLIS = 60_000;
     private static final int BODY_TIMEOUT_MILLIS = 60_000;
+    private static final int KEEP_ALIVE_MARGIN_SECONDS = 5;
     private static final int DRAIN_TIMEOUT_MILLIS = 5_000;
 
     public HttpSettings {
@@ -70,6 +71,16 @@ public record HttpSettings(
 
     public HttpSettings withIdleTimeout(int millis) {
         return new HttpSettings(host, port, maxAgeNanos, millis, bodyTimeoutMillis, drainTimeoutMillis, hosts, origins);
+    }
+
+    /** How long a transfer may stop while other requests lack its memory. They can wait for several such transfers. */
+    int stallTimeoutMillis() {
+        return bodyTimeoutMillis / 6;
+    }
+
+    /** The value of {@code Keep-Alive}. A client that follows it drops an idle connection before the node does. */
+    public String keepAliveHint() {
+        return "timeout=" + Math.max(1, idleTimeoutMillis / 1_000 - KEEP_ALIVE_MARGIN_SECONDS);
     }
 
     private static void check(boolean holds, String name, long value) {

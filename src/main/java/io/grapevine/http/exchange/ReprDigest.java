@@ -46,7 +46,9 @@ public final class ReprDigest {
             exchange.header(NAME, of(entry));
             answer.run();
         } else {
+            exchange.memory().pin();
             exchange.loop().vertx().executeBlocking(() -> of(entry), false)
+                    .onComplete(done -> exchange.memory().unpin())
                     .onSuccess(digest -> exchange.runGuarded(() -> {
                         exchange.header(NAME, digest);
                         answer.run();

@@ -22,8 +22,7 @@ public final class StreamBuffers {
         Future<Void> sent = exchange.watch(exchange.response().write(part));
         if (!sent.isComplete()) {
             sent.onComplete(done -> UNSENT_BYTES.addAndGet(-length));
-            boolean isStalled =
-                    length > BufferBudget.FREE_BYTES || !exchange.channel().isWritable();
+            boolean isStalled = length > BufferBudget.FREE_BYTES || !exchange.isWritable();
             if (UNSENT_BYTES.addAndGet(length) > MAX_BYTES && isStalled) {
                 exchange.loop().reportCut(exchange.route(), MAX_BYTES);
                 exchange.abort();

@@ -53,7 +53,8 @@ public final class FastPathEntries {
     FastPathEntries(HttpLoop loop) {
         this.loop = loop;
         this.cache = loop.cache();
-        this.encoder = new ResponseEncoder(loop.etags(), loop.freshness(), !loop.settings().origins().isEmpty());
+        this.encoder = new ResponseEncoder(loop.etags(), loop.freshness(), !loop.settings().origins().isEmpty(),
+                loop.keepAliveHint());
     }
 
     static boolean isGet(HttpRequest request) {
@@ -63,11 +64,12 @@ public final class FastPathEntries {
     /**
      * Answers a read.
      *
+     * @param keepAlive whether the request has {@code Connection: keep-alive}
      * @return null if Vert.x has to handle the request, also after a failure here, which it meets again and reports
      */
-    @Nullable ResponseEncoder get(byte[] key) {
+    @Nullable ResponseEncoder get(byte[] key, boolean keepAlive) {
         try {
-            return answerGet(key) ? encoder : null;
+            return answerGet(key, keepAlive) ? encoder : null;
         } catch (RuntimeException | Error e) {
             return null;
         }
@@ -98,13 +100,14 @@ public final class FastPathEntries {
         }
     }
 
-    private boolean answerGet(byte[] key) {
+    private boolean answerGet(byte[] key, boolean keepAlive) {
         long nanos = nanos();
         Staleness staleness = loop.service().cluster().staleness(nanos);
         KeyOwner owner = cache.owners().of(key);
         if (owner == KeyOwner.SOURCE) {
             SourceServers sources = Objects.requireNonNull(cache.owners().sources());
-            return answerCopy(key, sources.cached(ByteKeyCache.keyOf(key), MAX_COPIED_BYTES), staleness, nanos);
+            SourceValue copy = sources.cached(ByteKeyCache.keyOf(key), MAX_COPIED_BYTES);
+            return answerCopy(key, copy, staleness, nanos, keepAlive);
         } else if (owner == KeyOwner.STRONG) {
             // The read has to wait for the leader.
             return false;
@@ -114,7 +117,7 @@ public final class FastPathEntries {
             return false;
         } else if (entry == null) {
             byte[] problem = NotFoundBody.bytes(key);
-            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).staleIf(staleness.isStale())
+            encoder.begin(NOT_FOUND).untrusted().date(loop.date()).keepAliveIf(keepAlive).staleIf(staleness.isStale())
                     .noCache(staleness.isStale())
                     .contentType(MediaType.PROBLEM).contentLength(problem.length).end(problem, 0, problem.length);
             countRead(false, nanos);
@@ -126,6 +129,7 @@ public final class FastPathEntries {
             return false;
         }
         encoder.begin(OK).etag(entry).cacheControl(entry, staleness.isStale()).ttl(entry).untrusted().date(loop.date())
+                .keepAliveIf(keepAlive)
                 .staleIf(staleness.isStale())
                 .contentType(loop.mediaTypes().of(entry).header()).contentLength(length).end(entry);
         countRead(true, nanos);
@@ -133,7 +137,8 @@ public final class FastPathEntries {
     }
 
     /** @param copy null if the node has none, or a long one */
-    private boolean answerCopy(byte[] key, @Nullable SourceValue copy, Staleness staleness, long nanos) {
+    private boolean answerCopy(
+            byte[] key, @Nullable SourceValue copy, Staleness staleness, long nanos, boolean keepAlive) {
         if (copy == null) {
             return false;
         }
@@ -142,7 +147,8 @@ public final class FastPathEntries {
         if (problem == null && copy.etag() != null) {
             encoder.etag(copy.etag());
         }
-        encoder.noCache(staleness.isStale()).cacheHit().untrusted().date(loop.date()).staleIf(staleness.isStale());
+        encoder.noCache(staleness.isStale()).cacheHit().untrusted().date(loop.date()).keepAliveIf(keepAlive)
+                .staleIf(staleness.isStale());
         if (problem == null) {
             encoder.contentType(loop.mediaTypes().headerOf(copy)).contentLength(copy.length()).end(copy);
         } else {
@@ -203,9 +209,10 @@ public final class FastPathEntries {
      *
      * @param nanos when the writes were executed that were answered together
      */
-    ResponseEncoder answer(FastPathPut put, long nanos) {
+    ResponseEncoder answer(FastPathPut put, long nanos, boolean keepAlive) {
         boolean created = put.isCreated();
-        encoder.begin(created ? CREATED : NO_CONTENT).etag(put.origin(), put.number()).date(loop.date());
+        encoder.begin(created ? CREATED : NO_CONTENT).etag(put.origin(), put.number()).date(loop.date())
+                .keepAliveIf(keepAlive);
         if (created) {
             encoder.contentLength(0);
         }

@@ -45,6 +45,7 @@ final class FastPathFilter {
     private @Nullable CharSequence authorization;
     private long deadlineMillis;
     private boolean hasIdempotencyKey;
+    private boolean asksForKeepAlive;
 
     /** Whether the response to a plain request depends on the value of this header. */
     static boolean readsValueOf(AsciiString name) {
@@ -100,7 +101,12 @@ final class FastPathFilter {
         return hasIdempotencyKey;
     }
 
+    boolean asksForKeepAlive() {
+        return asksForKeepAlive;
+    }
+
     private boolean isPlain(HttpHeaders headers) {
+        asksForKeepAlive = false;
         int hosts = 0;
         authorization = null;
         deadlineMillis = WriteAttempt.NO_DEADLINE;
@@ -122,6 +128,7 @@ final class FastPathFilter {
                 if (!HttpHeaderValues.KEEP_ALIVE.contentEqualsIgnoreCase(header.getValue())) {
                     return false;
                 }
+                asksForKeepAlive = true;
             } else if (length == HttpHeaderNames.AUTHORIZATION.length() && HttpHeaderNames.AUTHORIZATION.contentEqualsIgnoreCase(name)) {
                 if (authorization != null) {
                     return false;

@@ -40,6 +40,8 @@ final class PlainRequests {
     private @Nullable String path;
     /** Whether the {@link WriteBatcher} has the queue of puts. */
     private boolean isBatched;
+    /** Whether the queued puts and the known heads have {@code Connection: keep-alive}. Clients rarely change that. */
+    private boolean asksForKeepAlive;
 
     /** @param onReleased runs once for each {@link ResponseBuffer#hold}, when the responses may leave */
     PlainRequests(
@@ -67,6 +69,14 @@ final class PlainRequests {
     /** Whether a request with this head is plain. Then {@link #tryAnswer} may follow. */
     boolean accepts(HttpRequest head) {
         path = readyLoop() == null ? null : filter.path(head);
+        if (path != null && filter.asksForKeepAlive() != asksForKeepAlive) {
+            executePuts();
+            asksForKeepAlive = !asksForKeepAlive;
+            if (decoder != null) {
+                decoder.forgetHeads();
+            }
+            return readyLoop() != null;
+        }
         return path != null;
     }
 
@@ -144,7 +154,7 @@ final class PlainRequests {
         }
         executePuts();
         // A put that has failed is with Vert.x now, and this response must not overtake it.
-        ResponseEncoder response = vertx.isIdle() ? loop.entries().get(key) : null;
+        ResponseEncoder response = vertx.isIdle() ? loop.entries().get(key, asksForKeepAlive) : null;
         if (response == null) {
             access.onLeftToVertx();
             return false;
@@ -215,7 +225,7 @@ final class PlainRequests {
             long nanos = loop.loop().cache().nanos() + loop.loop().cache().writeDelayNanos();
             for (FastPathPut put = puts.poll(); put != null; put = puts.poll()) {
                 if (put.isDone()) {
-                    responses.addWrite(loop.entries().answer(put, nanos));
+                    responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive));
                     long slowNanos = loop.entries().takeSlowNanos();
                     if (slowNanos >= 0) {
                         loop.loop().watch().onSlow(channel, HttpMethod.PUT, put.key(), slowNanos);

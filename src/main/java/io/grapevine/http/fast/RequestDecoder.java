@@ -52,6 +52,12 @@ public final class RequestDecoder extends VertxHttpRequestDecoder {
         fastPath = quick;
     }
 
+    /** Forgets the heads that requests may repeat. */
+    void forgetHeads() {
+        get = null;
+        put = null;
+    }
+
     /** Sets whether every request is decoded, also one that repeats an earlier head. */
     public void decodeAll(boolean all) {
         decodesAll = all;

@@ -40,13 +40,15 @@ final class ResponseEncoder {
     private final Freshness freshness;
     /** The headers for browsers. With {@code http.origins}, a proxy must not give this response to a web page. */
     private final byte[] untrusted;
+    private final byte[] keepAlive;
     /** The last directive of {@link #freshness}, and its bytes. It changes when a reload adds the first tokens. */
     private String directiveText = "";
     private byte[] directive = {};
     private byte[] bytes = new byte[8_192];
     private int length;
 
-    ResponseEncoder(Etags etags, Freshness freshness, boolean variesByOrigin) {
+    ResponseEncoder(Etags etags, Freshness freshness, boolean variesByOrigin, CharSequence keepAliveHint) {
+        this.keepAlive = ascii("\r\nconnection: keep-alive\r\nkeep-alive: " + keepAliveHint);
         this.etags = etags;
         this.freshness = freshness;
         this.untrusted = variesByOrigin ? Bytes.concat(UNTRUSTED, VARY_ORIGIN) : UNTRUSTED;
@@ -127,6 +129,10 @@ final class ResponseEncoder {
 
     ResponseEncoder date(AsciiString date) {
         return add(DATE, 0, DATE.length).add(date);
+    }
+
+    ResponseEncoder keepAliveIf(boolean isAsked) {
+        return isAsked ? add(keepAlive, 0, keepAlive.length) : this;
     }
 
     ResponseEncoder staleIf(boolean isStale) {

@@ -62,8 +62,8 @@ public final class ChangesApi {
             exchange.header(BUFFERING, "no").beginStream(form.contentType());
             ChangeFeed following = feed();
             FeedReader reader = new FeedReader(following, exchange, prefix, form, wantsList);
-            exchange.response().closeHandler(closed -> reader.close());
             following.add(reader, after, wantsList);
+            exchange.onClose(reader::close);
         }
     }
 

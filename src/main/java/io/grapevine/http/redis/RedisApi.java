@@ -129,7 +129,7 @@ final class RedisApi {
             exchange.memory().hold(replies.readableBytes());
             onReplies(exchange, request, replies, isBase64);
         });
-        exchange.response().closeHandler(closed -> end.run());
+        exchange.onClose(end);
     }
 
     private void onReplies(HttpExchange exchange, RedisRequest request, ByteBuf replies, boolean isBase64) {

@@ -138,7 +138,9 @@ final class SourceApi {
             return;
         }
         Context context = exchange.loop().vertx().getOrCreateContext();
+        exchange.memory().pin();
         result.onComplete(done -> context.runOnContext(now -> exchange.runGuarded(() -> {
+            exchange.memory().unpin();
             if (done.succeeded()) {
                 step.accept(done.result());
             } else if (done.cause() instanceof UpstreamException e) {

@@ -60,7 +60,9 @@ final class AtomicRequests {
 
     /** Answers once the result is there, if the client still waits. */
     static <T> void whenDone(HttpExchange exchange, CompletionStage<T> result, Answer<T> answer) {
+        exchange.memory().pin();
         result.whenComplete((value, failure) -> {
+            exchange.memory().unpin();
             if (failure != null) {
                 exchange.fail(failure);
             } else if (!exchange.isClosed()) {

@@ -91,7 +91,7 @@ final class LockApi {
         }
         Duration wait = Duration.ofNanos(ConsistencyHeaders.waitNanos(exchange));
         CompletableFuture<LockResult> result = locks.acquire(name, holder == null ? "" : holder, ttl(query), wait);
-        exchange.response().closeHandler(closed -> result.cancel(false));
+        exchange.onClose(() -> result.cancel(false));
         Locks plain = requests.locks(exchange, WriteAttempt.PLAIN);
         result.whenComplete((acquired, failure) -> {
             boolean gone = exchange.isClosed() || hasClosedItsSide(exchange);

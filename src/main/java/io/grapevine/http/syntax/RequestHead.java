@@ -49,7 +49,9 @@ public final class RequestHead {
             request.setProtocolVersion(HttpVersion.HTTP_1_1);
         }
         stays &= !hasOption(headers, HttpHeaderValues.CLOSE);
-        if (headers.contains(HttpHeaderNames.CONNECTION)) {
+        if (stays && !hasOption(headers, HttpHeaderValues.KEEP_ALIVE)) {
+            headers.remove(HttpHeaderNames.CONNECTION);
+        } else if (headers.contains(HttpHeaderNames.CONNECTION)) {
             // Vert.x recognises an option only if the header has no others.
             headers.set(HttpHeaderNames.CONNECTION, stays ? HttpHeaderValues.KEEP_ALIVE : HttpHeaderValues.CLOSE);
         }

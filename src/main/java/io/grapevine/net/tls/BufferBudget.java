@@ -86,6 +86,11 @@ public final class BufferBudget {
         return waitingCount;
     }
 
+    /** How many leases have had to wait so far, including those that gave up at once. */
+    public synchronized long deniedCount() {
+        return lastTicket;
+    }
+
     /** Whether more than so many leases wait, or whether they hold twice the budget. No more should wait then. */
     public synchronized boolean isQueueFull(int maxCount) {
         return waiting.size() > maxCount || waitingBytes > 2 * maxBytes;

@@ -15,7 +15,7 @@ final class ResponseBufferTest {
 
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private final ResponseBuffer responses = new ResponseBuffer(channel.pipeline().firstContext(), () -> false);
-    private final ResponseEncoder encoder = new ResponseEncoder(new Etags(), new Freshness(0, () -> false), false);
+    private final ResponseEncoder encoder = new ResponseEncoder(new Etags(), new Freshness(0, () -> false), false, "");
 
     @AfterEach
     void close() {
