@@ -111,10 +111,12 @@ final class Absences {
             if (ages(row) && row.status().equals(first.status)) {
                 long elapsedNanos = now.nanos() - first.nanos;
                 long goneNanos = row.status().goneSeconds() * SECOND + elapsedNanos;
+                int goneSeconds = (int) (goneNanos / SECOND);
                 if (goneNanos >= forgetAfterNanos) {
-                    changed.add(row.with(Presence.FORGOTTEN, 0, 0));
+                    // A stopped name keeps one of the last seats, which an application would take otherwise.
+                    changed.add(row.with(row.isSeated() ? Presence.EMPTY : Presence.FORGOTTEN, 0, goneSeconds));
                 } else if (elapsedNanos >= Math.max(60 * SECOND, forgetAfterNanos / AGE_STEPS)) {
-                    changed.add(row.with(row.presence(), row.status().horizon(), (int) (goneNanos / SECOND)));
+                    changed.add(row.with(row.presence(), row.status().horizon(), goneSeconds));
                 }
             }
         });
@@ -122,7 +124,7 @@ final class Absences {
     }
 
     private static boolean ages(Row row) {
-        return !row.counts() && (row.presence() == Presence.LOST || row.presence() == Presence.EMPTY && row.isSeated());
+        return !row.counts() && row.presence() == Presence.LOST;
     }
 
     private Row gone(Now now, Row row, Presence presence) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** One version of the roster, and the rules that lead to the next. Immutable. A <i>side</i> is a set of names. */
 public final class Roster {
 
-    /** Only an operator or {@code gossip.forgetAfter} reduces the seats below this number. */
+    /** Only an operator reduces the seats below this number. */
     public static final int MIN_SEATS = 3;
 
     static final Roster EMPTY = new Roster(0, new TreeMap<>());

@@ -335,7 +335,10 @@ public final class RosterKeeper {
             host.onSeats(seatHolders(announced));
         }
         for (Row row : before.rows()) {
-            if (row.mayHoldData() && announced.rowOrNew(row.name()).isForgotten() && !membership.isLiving(row.name())) {
+            Row next = announced.rowOrNew(row.name());
+            boolean isGivenUp =
+                    next.isForgotten() || !next.mayHoldData() && next.status().goneSeconds() > 0;
+            if (row.mayHoldData() && isGivenUp && !membership.isLiving(row.name())) {
                 host.onForgotten(row.name());
             }
         }

@@ -33,7 +33,7 @@ public record Row(String name, int seatCounter, int runCounter, Status status, i
         LOST,
         /** It has disconnected on purpose, so only an operator forgets it. */
         DISCONNECTED,
-        /** It has stopped without a disk. */
+        /** It has stopped without a disk, or longer ago than {@code gossip.forgetAfter}. */
         EMPTY,
         FORGOTTEN
     }

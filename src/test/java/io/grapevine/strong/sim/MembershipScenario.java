@@ -295,6 +295,22 @@ final class MembershipScenario {
     }
 
     @Test
+    void anApplicationDoesNotTakeTheSeatOfAServerThatHasBeenStoppedForDays() {
+        inCluster(Layout.PODS, 3, true, run -> {
+            List<Machine> pods = run.deployment.running();
+            List<Machine> application = List.of(run.deployment.addApplication());
+            run.join(application);
+            run.stop(pods.subList(1, 3));
+            run.pass(LEAVE_NANOS);
+            run.skip(Duration.ofDays(2));
+            run.pass(JOIN_NANOS);
+            run.crash(application);
+            run.pass(JOIN_NANOS);
+            run.demandRecovery(Acks.ALL);
+        });
+    }
+
+    @Test
     void applicationsGiveACutOffServerNoMajority() {
         inCluster(Layout.HOSTS, 3, false, run -> {
             List<Machine> side = new ArrayList<>(joinApplications(run));
