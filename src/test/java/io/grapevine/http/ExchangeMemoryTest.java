@@ -12,9 +12,11 @@ import io.grapevine.http.exchange.Route;
 import io.grapevine.http.exchange.StreamBuffers;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.testkit.Http2Client;
 import io.grapevine.testkit.Patience;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.vertx.core.buffer.Buffer;
@@ -24,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +91,33 @@ final class ExchangeMemoryTest {
     }
 
     @Test
+    void anUploadWithMemoryKeepsItsLongReadsWhenAnotherStreamEnds() throws IOException {
+        BufferBudget.Lease other = budget.lease(Runnable::run, () -> {});
+        LongestRead longest = new LongestRead();
+        try (ServedNode node = ServedNode.start(SETTINGS)) {
+            node.serve(
+                    new ByteKeyCache(node.driver, SETTINGS),
+                    (loop, routes) -> routes.on(Route.OPEN_API, exchange -> {
+                        exchange.channel().pipeline().addFirst(longest);
+                        exchange.answer(200);
+                    }));
+            other.hold(budget.maxBytes() / 5 * 3);
+            try (Http2Client client = new Http2Client(node.port())) {
+                Http2Client.Stream upload = client.request("PUT /v1/entries/long", true, "content-length", "500000");
+                client.send(upload, new byte[500_000], 10_000);
+                client.send(client.request("PUT /v1/entries/short", true), new byte[1], 1);
+                client.finish(client.request("GET /v1/openapi.yaml", false));
+                client.send(upload, new byte[490_000], 490_000);
+
+                assertThat(client.finish(upload)).isEqualTo(201);
+                assertThat(longest.bytes).hasValueGreaterThan(BufferBudget.FREE_BYTES);
+            } finally {
+                other.release();
+            }
+        }
+    }
+
+    @Test
     void aLostBodyEndsItsConnection() throws IOException {
         try (ServedNode node = ServedNode.start();
                 LoggedErrors errors = new LoggedErrors();
@@ -138,6 +168,16 @@ final class ExchangeMemoryTest {
         socket.setReceiveBufferSize(4_096);
         socket.connect(new InetSocketAddress("127.0.0.1", node.port()));
         return socket;
+    }
+
+    private static final class LongestRead extends ChannelInboundHandlerAdapter {
+        final AtomicInteger bytes = new AtomicInteger();
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            bytes.accumulateAndGet(((ByteBuf) message).readableBytes(), Math::max);
+            context.fireChannelRead(message);
+        }
     }
 
     /** Fails long writes as Netty does when it cannot copy them. */

@@ -34,6 +34,7 @@ public final class BodyReader {
     private final long timeoutNanos;
     private final long stallNanos;
     private final Set<Body> receiving = new LinkedHashSet<>();
+    private long checkedNanos = System.nanoTime();
 
     BodyReader(HttpSettings settings) {
         timeoutNanos = settings.bodyTimeoutMillis() * 1_000_000L;
@@ -110,6 +111,11 @@ public final class BodyReader {
 
     /** Answers 408 to requests whose bodies have stopped or arrive too slowly, and 503 to those that have waited as long for memory. */
     void refuseOverdue(long nanos, boolean isBudgetShort) {
+        long pausedNanos = nanos - checkedNanos - ResponseTimeouts.MAX_STEP_NANOS;
+        checkedNanos = nanos;
+        if (pausedNanos > 0) {
+            receiving.forEach(body -> body.lastNanos += Math.min(pausedNanos, nanos - body.lastNanos));
+        }
         List<Body> overdue = receiving.stream().filter(body -> body.isOverdue(nanos, isBudgetShort)).toList();
         for (Body body : overdue) {
             boolean waited = body.waiting;
@@ -150,6 +156,8 @@ public final class BodyReader {
         private final BodyBuffer pieces = new BodyBuffer();
         /** How long the body may become with the memory that it has. */
         private int grantedBytes = BufferBudget.FREE_BYTES;
+        /** Its part of the {@link ReadSize} of the connection. */
+        private int readGrantBytes;
         private boolean waiting;
         private boolean over;
 
@@ -191,7 +199,7 @@ public final class BodyReader {
             int wantedBytes = isDeclared ? expectedBytes : (int) Math.min(expectedBytes, 2L * pieces.length());
             if (exchange.memory().requestBody(pieces.length(), (long) COPIES * wantedBytes, this::requestMemory)) {
                 grantedBytes = wantedBytes;
-                ReadSize.grant(exchange.channel(), wantedBytes - pieces.length());
+                grantReads(wantedBytes - pieces.length());
                 endWait();
             } else if (exchange.request().version() == HttpVersion.HTTP_2) {
                 end();
@@ -200,6 +208,11 @@ public final class BodyReader {
                 waiting = true;
                 ReadPause.begin(exchange.channel());
             }
+        }
+
+        private void grantReads(int bytes) {
+            ReadSize.addGrant(exchange.channel(), (long) bytes - readGrantBytes);
+            readGrantBytes = bytes;
         }
 
         private void endWait() {
@@ -257,7 +270,7 @@ public final class BodyReader {
         private void stopReading() {
             over = true;
             receiving.remove(this);
-            ReadSize.grant(exchange.channel(), 0);
+            grantReads(0);
             endWait();
         }
     }

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class ResponseTimeouts {
 
     /** A longer gap between two checks is a pause of this node, for which no client is to blame. */
-    private static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(2);
+    static final long MAX_STEP_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final BufferBudget budget = BufferBudget.ofProcess();
     private final long timeoutNanos;

@@ -40,6 +40,13 @@ public final class ReadSize extends AdaptiveRecvByteBufAllocator {
         }
     }
 
+    /** Changes that number, for one of several requests that share the channel. */
+    public static void addGrant(Channel channel, long bytes) {
+        if (channel.config().getRecvByteBufAllocator() instanceof ReadSize reads) {
+            reads.grantedBytes += bytes;
+        }
+    }
+
     @Override
     public ExtendedHandle newHandle() {
         return new LimitedHandle((ExtendedHandle) super.newHandle());
