@@ -3,7 +3,6 @@ package io.grapevine.cache;
 import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.replication.CopyQuery;
-import io.grapevine.roster.RosterView;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -30,7 +29,7 @@ public final class AckWait {
             boolean ended = written.removed() != null;
             Quorum quorum = acks == Acks.LIVING
                     ? Quorum.of(node.replication().queries().livingCount())
-                    : quorum(node.roster(), acks);
+                    : AckQuorum.of(node.roster(), acks);
             int needed = 1 + quorum.missing(Set.of());
             CopyQuery query = needed <= 1 || dot == null ? null
                     : acks == Acks.LIVING ? node.replication().queries().countLivingCopies(now, dot, ended, onReached)
@@ -41,16 +40,6 @@ public final class AckWait {
             }
             return new AckWait(() -> end(cache, query));
         });
-    }
-
-    /** The members that a level other than {@link Acks#LIVING} asks for. */
-    public static Quorum quorum(RosterView roster, Acks acks) {
-        if (acks == Acks.MAJORITY) {
-            return roster.majority();
-        } else if (acks == Acks.REGION_MAJORITY) {
-            return roster.regionMajority();
-        }
-        return acks == Acks.ALL ? roster.all() : Quorum.of(acks.neededOf(0));
     }
 
     private static AckResult end(ByteKeyCache cache, CopyQuery query) {

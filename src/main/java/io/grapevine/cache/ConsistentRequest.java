@@ -46,7 +46,7 @@ public final class ConsistentRequest {
         this.check = cache.driver().call((node, now) -> node.check(now, this.session, key));
         this.isStrong = key != null && cache.owners().leader().has(key.address());
         this.read = key == null || from == null || isStrong ? null : cache.driver().call((node, now) ->
-                new MajorityRead(key.hash(), AckWait.quorum(node.roster(), from)));
+                new MajorityRead(key.hash(), AckQuorum.of(node.roster(), from)));
         this.barrier = isStrong ? cache.owners().leader().barrier(() -> {}) : null;
     }
 

@@ -31,6 +31,9 @@ public final class RosterSaver {
     /** Gives the node the roster of its previous run. To be called before the snapshots are loaded. Blocks. */
     public void start(Snapshots snapshots) {
         Roster loaded = load();
+        if (store.hasDamagedFile()) {
+            driver.run((node, now) -> node.onRosterLost());
+        }
         snapshots.beforePublish(store::announce);
         driver.run((node, now) -> node.restoreRoster(now, loaded, this::save));
         var unused = thread.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RosterStore {
 
+    private static final String DAMAGED = ".damaged";
     private static final String FROM_PEERS = "; the node takes the roster from its peers";
 
     private final SnapshotSettings settings;
@@ -68,7 +69,8 @@ final class RosterStore {
         report(
                 Level.WARN,
                 "roster-damaged",
-                file + " cannot be read (" + Reason.of(cause) + ")" + keepAs(".damaged") + FROM_PEERS);
+                file + " cannot be read (" + Reason.of(cause) + ")" + keepAs(DAMAGED) + FROM_PEERS
+                        + ". If it has none, delete that file and restart the node");
     }
 
     /** Returns whether a restart is safe: it finds either this roster or none. */
@@ -103,6 +105,11 @@ final class RosterStore {
             report(Level.INFO, "roster-again", "the roster is written to " + file + " again");
         }
         return true;
+    }
+
+    /** Whether this run or an earlier one has found a damaged file, and no operator has deleted it. */
+    boolean hasDamagedFile() {
+        return Files.exists(snapshots.withSuffix(RosterFile.SUFFIX + DAMAGED));
     }
 
     boolean isFailing() {

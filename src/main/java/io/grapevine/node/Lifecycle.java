@@ -76,6 +76,10 @@ public final class Lifecycle {
         }
     }
 
+    boolean isLeaving() {
+        return leaving;
+    }
+
     void onRefused() {
         refused = true;
         silentNanos = Deadlines.NEVER;

@@ -352,6 +352,11 @@ public final class Node {
         afterInput(now);
     }
 
+    /** The roster of an earlier run is unreadable. To be called before {@link #onRestored}. */
+    public void onRosterLost() {
+        roster.onLost();
+    }
+
     /** The roster that the saver last got is on disk. */
     public void onRosterSaved(Now now) {
         roster.onSaved(now);
@@ -453,8 +458,11 @@ public final class Node {
         if (lost > 0) {
             events.add(EventMessages.notHandedOver(lost));
         }
+        // After a failed handover the node keeps its vote, or the others would be a majority without its writes.
+        if (!lifecycle.isLeaving() || isDrained(now)) {
+            roster.stop(now);
+        }
         lifecycle.onLeaving();
-        roster.stop(now);
         membership.leave(now);
         afterInput(now);
     }

@@ -31,6 +31,8 @@ public record RosterReport(
         return new RosterReport(
                 node.roster().rows().stream()
                         .filter(row -> row.isSeated() || row.mayHoldData())
+                        // A majority takes the seat of a forgotten name within moments.
+                        .filter(row -> !row.isForgotten() || !node.roster().reachesMajority())
                         .toList(),
                 node.members().living().stream().map(MemberRecord::name).collect(Collectors.toCollection(TreeSet::new)),
                 node.connected(),
@@ -53,9 +55,10 @@ public record RosterReport(
         return count(row -> row.counts() && !isLiving(row));
     }
 
-    /** Whether the unreachable members may be a majority. With exactly half of the votes, they are not. */
+    /** Whether the unreachable members may be a majority, or may make themselves one. Of two halves, the first name's may. */
     public boolean needsForce() {
-        return !hasMajority && (voteCount() == 0 || voteCount() < missingCount());
+        boolean hasFirstName = rows.stream().filter(Row::counts).limit(1).anyMatch(this::isLiving);
+        return !hasMajority && (voteCount() == 0 || voteCount() + (hasFirstName ? 1 : 0) <= missingCount());
     }
 
     public boolean isLiving(Row row) {

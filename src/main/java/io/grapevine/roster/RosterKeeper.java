@@ -55,6 +55,7 @@ public final class RosterKeeper {
 
     private boolean wasReady;
     private boolean isJoined;
+    private boolean mayFoundAlone = true;
     private long markedNanos;
     /** Since when the coordinator has wanted a change. Earlier reports do not prove that it has a majority. */
     private long proposedNanos = Deadlines.NEVER;
@@ -83,6 +84,11 @@ public final class RosterKeeper {
     /** @param saver begins to write a roster to disk. It is not called again before {@link #onSaved} */
     public void restore(@Nullable Roster loaded, @Nullable Consumer<Roster> saver) {
         gossip.restore(Objects.requireNonNullElse(loaded, Roster.EMPTY), saver);
+    }
+
+    /** This node had a roster, and cannot read it. Its cluster may still run, so it must not found one by itself. */
+    public void onLost() {
+        mayFoundAlone = false;
     }
 
     public void onSnapshotLoaded() {
@@ -135,7 +141,8 @@ public final class RosterKeeper {
      */
     public boolean tryJoin(Now now) {
         isJoined = isJoined || hasRostersOfPeers(now);
-        if (isJoined && !roster().isFounded() && gossip.hasMergedAll() && previous.allowsFounding(now)) {
+        boolean mayFound = isJoined && (mayFoundAlone || membership.peerCount() > 0);
+        if (mayFound && !roster().isFounded() && gossip.hasMergedAll() && previous.allowsFounding(now)) {
             gossip.set(planner.found(roster()));
         }
         return isJoined;

@@ -122,6 +122,14 @@ final class RosterOperationsTest {
             cluster.crash(1);
 
             Files.writeString(directory.resolve("node-1-disk/node-1.roster"), "damaged");
+            for (int run = 0; run < 2; run++) {
+                cluster.start(1, NodeClock.ofSystem());
+                cluster.awaitReady();
+                assertThat(writeToMajority(cluster))
+                        .as("alone, without a roster")
+                        .isEqualTo(504);
+                cluster.crash(1);
+            }
             expect(cluster.startAll(), "cluster", "majority: node-1, node-2.\n");
             assertThat(directory.resolve("node-1-disk/node-1.roster.damaged")).hasContent("damaged");
         }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Address;
 import io.grapevine.http.ServedNode.Answer;
+import io.grapevine.node.Node;
+import io.grapevine.roster.Rosters;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;
@@ -25,6 +27,8 @@ class SessionTest {
         other = ServedNode.start();
         for (ServedNode each : List.of(node, other)) {
             each.driver.onSeeds(List.of(new Address("127.0.0.1", 7946)), 0);
+            each.driver.run(Node::onWakeup);
+            addAbsentMember(each);
         }
     }
 
@@ -32,6 +36,11 @@ class SessionTest {
     static void stop() {
         node.close();
         other.close();
+    }
+
+    /** Without an absent member that may have a write, a session finds its key missing. */
+    private static void addAbsentMember(ServedNode served) {
+        served.driver.run((core, now) -> core.restoreRoster(now, Rosters.withAbsentMember(), null));
     }
 
     private static String session(Answer answer) {
@@ -76,6 +85,7 @@ class SessionTest {
         try (ServedNode near = ServedNode.start(); ServedNode far = ServedNode.start()) {
             near.serveRedis();
             far.serveRedis();
+            addAbsentMember(far);
             // Both nodes count their writes alike.
             near.post("/v1/redis", "[\"SET\",\"t\",\"a\"]");
             Answer written = near.post("/v1/redis", "[\"SADD\",\"s\",\"a\"]", token, "");

@@ -94,6 +94,30 @@ final class RosterScenario {
                 .hasSize(3);
     }
 
+    @Test
+    void aNodeThatCouldNotHandOverItsWritesKeepsItsVote() {
+        List<Member> members = start(2);
+        Member stopping = members.get(0);
+        cluster.open = (from, to) -> false;
+        stopping.put("only-here", "v");
+        stopping.input(Node::drain);
+        cluster.run(SECOND);
+        cluster.open = (from, to) -> true;
+        stopping.leave();
+        cluster.run(5 * SECOND);
+        assertThat(members.get(1).node().roster().reachesMajority()).isFalse();
+    }
+
+    @Test
+    void onlyOneHalfOfAPartitionMayForgetWithoutForce() {
+        List<Member> members = start(4);
+        cluster.open = (from, to) -> members.indexOf(from) / 2 == members.indexOf(to) / 2;
+        cluster.run(60 * SECOND);
+        assertThat(members)
+                .map(member -> RosterReport.of(member.node()).needsForce())
+                .containsExactly(false, false, true, true);
+    }
+
     /** Such a roster exceeds a datagram. */
     @Test
     void applicationsThatComeAndGoLeaveABoundedNumberOfRows() {

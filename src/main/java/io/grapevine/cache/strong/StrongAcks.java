@@ -1,8 +1,8 @@
 package io.grapevine.cache.strong;
 
 import io.grapevine.base.Quorum;
+import io.grapevine.cache.AckQuorum;
 import io.grapevine.cache.AckResult;
-import io.grapevine.cache.AckWait;
 import io.grapevine.cache.Acks;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterMembers;
@@ -34,7 +34,7 @@ final class StrongAcks {
     /** @param onReached called once, under the node's lock */
     StrongAcks(StrongService service, Node node, Acks acks, Runnable onReached) {
         this.members = node.members();
-        this.quorum = AckWait.quorum(node.roster(), acks);
+        this.quorum = AckQuorum.of(node.roster(), acks);
         this.acks = acks;
         this.quorumCount = acks == Acks.LIVING || acks == Acks.REGION_MAJORITY ? 0 : new StrongCopies(service).guaranteedCount() + 1;
         this.wait = service.awaitApplied(progress -> {

@@ -64,7 +64,7 @@ final class Doctor {
         checkMembers(replies, roster, udpBlocked, findings);
         strong.examine(findings);
         MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),
-                driver.call((node, now) -> node.members().count()), strong.voters(), findings);
+                driver.call((node, now) -> node.roster().members().size()), strong.voters(), findings);
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
         checkClocks(replies.replies(), findings);
@@ -92,7 +92,8 @@ final class Doctor {
         }
         List<String> dead = downMembers(roster).stream().filter(name -> !udpBlocked.contains(name)).toList();
         boolean isIsolated = driver.staleness().at(driver.nanos()) == Staleness.ISOLATED;
-        String orIsolated = " Or " + driver.name() + " is the isolated one: it reaches no majority, and may be stale.";
+        String orIsolated = " Or " + driver.name() + " is the isolated one: it reaches no majority, and may be stale."
+                + " After a stop of all nodes, a majority also needs the one that stopped last.";
         if (!dead.isEmpty()) {
             findings.add(new Finding(Check.MEMBER_DOWN, dead,
                     "The node has crashed, or is cut off from the network." + (isIsolated ? orIsolated : ""),
