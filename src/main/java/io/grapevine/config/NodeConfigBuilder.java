@@ -244,7 +244,8 @@ public final class NodeConfigBuilder {
             fields.withObjectProperty("gossip").putIfAbsent("generatedName", fields.booleanNode(true));
         }
         try {
-            return new ConfigReader(Map.of(), Runtime.getRuntime().maxMemory()).read(SOURCE, fields, new LinkedHashMap<>());
+            return new ConfigReader(Map.of(), Runtime.getRuntime().maxMemory())
+                    .read(SOURCE, fields, new LinkedHashMap<>());
         } catch (ConfigException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

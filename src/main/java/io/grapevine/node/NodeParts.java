@@ -59,7 +59,8 @@ final class NodeParts {
         frames = new FrameCodec(settings.cluster(), settings.keyring(), map);
         streams = new NodeStreams(codec, frames, map, membership, counters);
         unreadable = new UnreadableMessages(codec, membership, counters);
-        payloadBytes = codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
+        payloadBytes =
+                codec.datagram(EnvelopeHeader.NEWEST, map.self(), 0, settings.maxDatagramBytes()).remainingBytes();
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);

@@ -142,8 +142,8 @@ public record NodeSettings(
 
     private NodeSettings with(List<String> otherVoters, long bits, EvictionMode mode, int expect) {
         return new NodeSettings(name, cluster, keyring, labels, advertised, http, connect, gossipIntervalNanos, fanout, probeIntervalNanos,
-                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, bits, mode, expect,
-                roster);
+                probeTimeoutNanos, joinTimeoutNanos, maxClockDriftMillis, maxDatagramBytes, maxBytes, otherVoters, bits,
+                mode, expect, roster);
     }
 
     private static void check(boolean holds, String name, long value) {

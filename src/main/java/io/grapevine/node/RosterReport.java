@@ -55,7 +55,10 @@ public record RosterReport(
         return count(row -> row.counts() && !isLiving(row));
     }
 
-    /** Whether the unreachable members may be a majority, or may make themselves one. Of two halves, the first name's may. */
+    /**
+     * Whether the unreachable members may be a majority, or may become one without force. Of two equal halves, only the
+     * one with the first name can.
+     */
     public boolean needsForce() {
         boolean hasFirstName = rows.stream().filter(Row::counts).limit(1).anyMatch(this::isLiving);
         return !hasMajority && (voteCount() == 0 || voteCount() + (hasFirstName ? 1 : 0) <= missingCount());

@@ -17,7 +17,8 @@ import java.util.function.BooleanSupplier;
  *
  * <p>A round is one exchange with each peer, started after the round began. An exchange fetches every entry that is unknown
  * here, so no peer has a dot that stays {@linkplain LapsedDots lapsed} throughout. Such a dot dies, unless an
- * {@linkplain ExpiryHorizon absent replica} may have it. A silent peer delays the round until it answers or counts as absent:
+ * {@linkplain ExpiryHorizon absent replica} may have it. A silent peer delays the round until it answers
+ * or counts as absent:
  * no timeout confirms an expiry. Rounds run only while something waits for one, and use the exchanges that run anyway.
  *
  * <p>A round also releases the {@linkplain RetainedVersions retained entries} that no peer has lacked, and that no absent replica may need.
@@ -221,7 +222,8 @@ public final class ExpiryRounds {
     private void onFetched(PeerState peer, DigestExchange exchange) {
         if (exchange.step() == DigestExchange.Step.DONE || peer.brokenOffCount >= MAX_BROKEN_OFF) {
             boolean isFirst = peer.comparedNanos == Deadlines.NEVER;
-            peer.comparedNanos = isFirst ? peer.exchangedNanos : Deadlines.later(peer.comparedNanos, peer.exchangedNanos);
+            peer.comparedNanos =
+                    isFirst ? peer.exchangedNanos : Deadlines.later(peer.comparedNanos, peer.exchangedNanos);
             if (exchange.number() - earlierExchange > 0) {
                 pending.remove(peer.origin);
             }

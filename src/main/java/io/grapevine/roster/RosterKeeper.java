@@ -33,7 +33,7 @@ public final class RosterKeeper {
 
     private static final long IDLE_STEP_NANOS = 1_000_000_000L;
 
-    /** How long a stopping node waits for new members to get their votes, and then for its peers to hear of its stop. */
+    /** How long a stopping node waits for new members to get their votes, and again for peers to hear of its stop. */
     private static final long STOP_WAIT_NANOS = 2_000_000_000L;
 
     private final Membership membership;
@@ -126,7 +126,7 @@ public final class RosterKeeper {
         host.onChange();
     }
 
-    /** An operator says that a member is gone for good. Without a majority it loses its seat at once, which is unsafe. */
+    /** Removes a member for an operator. Without a majority it loses its seat at once, which is unsafe. */
     public void forget(String name) {
         Row row = roster().row(name);
         if (row != null && !membership.isLiving(name)) {

@@ -76,7 +76,7 @@ public final class RosterView {
         return Quorum.of(living.size() / 2 + 1, living);
     }
 
-    /** All {@link #members} that there are now, except for those that stop meanwhile, and never less than a majority. */
+    /** The current {@link #members}, except for those that stop meanwhile, and never less than a majority. */
     public Quorum all() {
         Set<String> members = members();
         Quorum majority = majority();

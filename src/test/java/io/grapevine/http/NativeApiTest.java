@@ -424,7 +424,8 @@ class NativeApiTest {
         JsonNode cluster = JSON.readTree(answer.body());
         List<String> fields = new ArrayList<>();
         cluster.fieldNames().forEachRemaining(fields::add);
-        assertThat(fields).containsExactly("self", "members", "digest", "seen", "queues", "roster", "sources", "contention");
+        assertThat(fields).containsExactly("self", "members", "digest", "seen", "queues", "roster",
+                "sources", "contention");
         JsonNode self = cluster.get("self");
         assertThat(self.get("name").asText()).isEqualTo("alpha");
         assertThat(self.get("origin").asText()).matches("[0-9a-f]{32}");

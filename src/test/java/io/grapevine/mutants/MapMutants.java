@@ -164,7 +164,8 @@ final class MapMutants {
                                 "allNodesAgreeWhichOfSimultaneousTouchesWins")
                         .edit(CLOCK, "int stride = own.memberCount() | 1;", "int stride = 1;"),
                 Mutant.ofTest("an absent member holds all later writes", "node.RenewalLaws", "aMemberThatNeverReturnsHoldsNoLaterWrites")
-                        .edit("replication/ExpiryHorizon.java", "numbers.getOrDefault(dot.origin(), Long.MAX_VALUE)", "Long.MAX_VALUE"),
+                        .edit("replication/ExpiryHorizon.java", "numbers.getOrDefault(dot.origin(), Long.MAX_VALUE)",
+                                "Long.MAX_VALUE"),
                 Mutant.ofTest("a new node ends lapsed dots from before its start", "node.RenewalLaws", "aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent")
                         .edit("roster/RosterView.java", "if (isAbsent(row)) {",
                                 "if (isAbsent(row) && membership.recordCount() > membership.peerCount()) {"),

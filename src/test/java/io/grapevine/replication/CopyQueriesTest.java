@@ -104,7 +104,8 @@ final class CopyQueriesTest {
     void whoWaitsForCertainMembersAsksAndCountsOnlyThese() {
         meet(IntStream.rangeClosed(2, 60).toArray());
         MapChange put = side.put("a", "1");
-        CopyQuery query = new CopyQuery(Side.dot(put), false, Quorum.of(2, Set.of("n1", "n59", "n60")), () -> reached++);
+        CopyQuery query =
+                new CopyQuery(Side.dot(put), false, Quorum.of(2, Set.of("n1", "n59", "n60")), () -> reached++);
         assertThat(queries.begin(now, query)).isTrue();
         query.onAnswer(side.peerState(2).peer(), OrMap.State.LIVE);
         assertThat(query.count()).isEqualTo(1);
@@ -248,6 +249,7 @@ final class CopyQueriesTest {
         }
         pass(MILLI);
         assertThat(questions()).hasSizeBetween(256, 512);
-        assertThat(queries.begin(now, new CopyQuery(new Dot(Side.origin(1), 1), false, Quorum.of(2), () -> {}))).isFalse();
+        assertThat(queries.begin(now, new CopyQuery(new Dot(Side.origin(1), 1), false, Quorum.of(2), () -> {})))
+                .isFalse();
     }
 }

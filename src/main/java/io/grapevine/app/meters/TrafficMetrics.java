@@ -40,7 +40,8 @@ public final class TrafficMetrics {
                 "operation", "write");
         metrics.gauge("grapevine.busiest.client.rate", "Requests per second of this node's busiest client. 'grapevine clients' names the client.", clients,
                 same -> same.fastest(1).stream().mapToDouble(client -> client.rates().total()).sum());
-        metrics.gauge("grapevine.client.buffers.bytes", "Memory for open requests and unsent replies, on all ports of this process.",
+        metrics.gauge("grapevine.client.buffers.bytes",
+                "Memory for open requests and unsent replies, on all ports of this process.",
                 BufferBudget.ofProcess(), budget -> budget.usedBytes() + RequestQuota.usedBytes());
         metrics.gauge("grapevine.client.buffers.waiting",
                 "Requests that are waiting for client buffer memory. If this stays above 0, clients are stalling, or the node needs more memory.",

@@ -125,7 +125,8 @@ public final class BodyReader {
                 body.refuseForMemory(timeoutNanos / 1_000_000);
                 continue;
             }
-            body.exchange.refuseBody(408, "no byte of the body arrived for " + pauseMillis + " ms, or it came slower than "
+            body.exchange.refuseBody(408, "no byte of the body arrived for " + pauseMillis
+                    + " ms, or it came slower than "
                     + TransferRate.MIN_BYTES_PER_SECOND + " bytes/s");
         }
     }

@@ -6,7 +6,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(name = "forget", headerHeading = "Example: grapevine forget node-3%n%n",
         description = {"Removes a node that is gone for good.",
-            "All members stop counting it at once, and a voter loses its vote. If the node comes back, it joins like a new one."})
+            "All members stop counting it at once, and a voter loses its vote."
+                    + " If the node comes back, it joins like a new one."})
 final class ForgetCommand extends NodeCommand {
 
     /** The node calls all members twice and then waits for the leader, up to 10 s each time. */

@@ -21,7 +21,8 @@ record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere see
 
     List<Verdict> verdicts() {
         return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes, sentinels,
-                renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds, races, staleNodes, retries,
+                renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds, races, staleNodes,
+                retries,
                 majorities)
                 .stream().map(Judge::verdict).toList();
     }
