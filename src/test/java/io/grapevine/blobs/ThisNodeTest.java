@@ -13,18 +13,22 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the clean-up of blobs learns from a real node. */
 final class ThisNodeTest {
 
-    /** A disconnected member may hold the only manifest of an upload that looks unfinished here. */
+    /** An absent member may hold the only manifest of an upload that looks unfinished here. */
     @Test
-    void theClusterIsCompleteWithoutAStoppedMemberButNotWithoutADisconnectedOne(@TempDir Path directory) {
+    void theClusterIsIncompleteWhileAMemberIsStoppedWithItsDiskOrDisconnected(@TempDir Path directory) {
         try (BlobNodes nodes = new BlobNodes(directory, 3, UnaryOperator.identity())) {
             Cluster cluster = nodes.cluster;
             ThisNode node = (ThisNode) cluster.node(0).blobs().service().node().reading();
 
+            String stopped = cluster.node(2).name();
             Cluster.result(cluster.node(2).stop());
-            await().atMost(Patience.TIME).until(() -> leftCount(cluster) == 1 && node.isComplete());
+            await().atMost(Patience.TIME).until(() -> leftCount(cluster) == 1);
+            assertThat(node.isComplete()).isFalse();
+            cluster.node(0).driver().run((core, now) -> core.forgetMember(now, stopped));
+            await().atMost(Patience.TIME).until(node::isComplete);
 
             cluster.client(1).must("POST", "/v1/cluster/disconnect", new byte[0]);
-            await().atMost(Patience.TIME).until(() -> leftCount(cluster) == 2);
+            await().atMost(Patience.TIME).until(() -> leftCount(cluster) == 1);
             assertThat(node.isComplete()).isFalse();
         }
     }
