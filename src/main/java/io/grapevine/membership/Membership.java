@@ -235,6 +235,14 @@ public final class Membership {
         restartDetection(nanos);
     }
 
+    /** Probes the peer with this name out of turn, unless it is a suspect already or was heard since a time. */
+    public void probeIfSilent(Now now, String name, long sinceNanos) {
+        MemberRow member = mode == Mode.CONNECTED ? table.liveByName(name) : null;
+        if (member != null && member.state() == MemberState.ALIVE && member.heardNanos() - sinceNanos < 0) {
+            parts.detector.probeNow(now.nanos(), member);
+        }
+    }
+
     /** Handles a late event loop: gives running probes more time, and lowers this node's trust in its own probes. */
     public void onLoopLag(Now now, long lagNanos) {
         if (lagNanos > settings.probeTimeoutNanos() / LocalHealth.LAG_PART) {

@@ -60,6 +60,9 @@ public final class RosterKeeper {
     /** Since when the coordinator has wanted a change. Earlier reports do not prove that it has a majority. */
     private long proposedNanos = Deadlines.NEVER;
 
+    /** When a peer without a seat became a suspect; {@code NEVER} once the seats have been probed. */
+    private long suspectedNanos = Deadlines.NEVER;
+
     private long stoppingNanos = Deadlines.NEVER;
     private long stoppedNanos = Deadlines.NEVER;
 
@@ -110,6 +113,10 @@ public final class RosterKeeper {
 
     /** A peer has joined, or its record has changed. */
     public void onPeer(Now now, MemberRecord peer) {
+        if (peer.state() == MemberState.SUSPECT
+                && !roster().rowOrNew(peer.name()).isSeated()) {
+            suspectedNanos = Deadlines.earlier(suspectedNanos, now.nanos());
+        }
         if (membership.peerCount() <= RosterGossip.MAX_DIRECT && !gossip.hasRosterOf(peer)) {
             gossip.ask(now, peer);
         }
@@ -205,6 +212,7 @@ public final class RosterKeeper {
         steppedNanos = now.nanos();
         hasNews = false;
         gossip.retry(now);
+        probeSeats(now);
         isWaiting = false;
         gossip.set(previous.observe(now, roster(), isReady));
         if (membership.connected() && stoppedNanos == Deadlines.NEVER) {
@@ -216,6 +224,19 @@ public final class RosterKeeper {
             }
         }
         host.onChange();
+    }
+
+    /**
+     * A suspect may be the first sign of a partition. The failure detector probes all peers in turn, so it would take
+     * long to get to a few seats among many applications.
+     */
+    private void probeSeats(Now now) {
+        if (suspectedNanos != Deadlines.NEVER && now.nanos() - suspectedNanos >= IDLE_STEP_NANOS) {
+            if (roster().seated().size() <= RosterGossip.MAX_DIRECT) {
+                roster().seated().forEach(row -> membership.probeIfSilent(now, row.name(), suspectedNanos));
+            }
+            suspectedNanos = Deadlines.NEVER;
+        }
     }
 
     private void updateOwnRow(Now now) {

@@ -310,6 +310,25 @@ final class MembershipScenario {
         });
     }
 
+    /** The failure detector probes its peers in turn, and most of them have no seat here. */
+    @Test
+    void aCutOffServerTurnsStaleSoonAlthoughManyApplicationsAreLost() {
+        inCluster(Layout.HOSTS, 3, false, run -> {
+            List<Machine> applications =
+                    Stream.generate(run.deployment::addApplication).limit(12).toList();
+            run.join(applications);
+            run.pass(JOIN_NANOS);
+            Machine server = machines(run, 0).get(0);
+            for (Machine application : applications.subList(0, 4)) {
+                run.deployment.cutOff(List.of(server, application));
+                run.simulator.run(8 * SECOND);
+                assertThat(at(server).isFresh()).isFalse();
+                run.deployment.heal();
+                run.simulator.run(LEAVE_NANOS);
+            }
+        });
+    }
+
     @Test
     void applicationsGiveACutOffServerNoMajority() {
         inCluster(Layout.HOSTS, 3, false, run -> {
