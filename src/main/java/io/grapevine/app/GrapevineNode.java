@@ -351,11 +351,16 @@ public final class GrapevineNode {
                 .eventually(() -> ListeningSockets.released(vertx));
     }
 
-    private Future<Void> waitUntil(BooleanSupplier done, long leftMillis) {
-        if (leftMillis <= 0 || done.getAsBoolean()) {
+    private Future<Void> waitUntil(BooleanSupplier done, long limitMillis) {
+        return poll(done, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMillis));
+    }
+
+    /** Timers are late on a busy machine, so their delays do not add up to the elapsed time. */
+    private Future<Void> poll(BooleanSupplier done, long deadlineNanos) {
+        if (done.getAsBoolean() || System.nanoTime() - deadlineNanos >= 0) {
             return Future.succeededFuture();
         }
-        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(t -> waitUntil(done, leftMillis - LOOK_MILLIS));
+        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(due -> poll(done, deadlineNanos));
     }
 
     // ---- state and parts
