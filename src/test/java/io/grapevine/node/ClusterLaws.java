@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 final class ClusterLaws {
 
-    private static final long[] COMPARING_WHILE_OTHERS_WRITE = {4, 22, 32, 45, 46, 53};
+    private static final long[] COMPARING_WHILE_OTHERS_WRITE = {4, 22, 32, 45, 46, 48, 53, 63, 73, 98};
 
     /** Seeds in which a node compares itself while others write: decision 5. */
     @Test
