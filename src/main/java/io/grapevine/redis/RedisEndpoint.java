@@ -1,6 +1,7 @@
 package io.grapevine.redis;
 
 import io.grapevine.access.Caller;
+import io.grapevine.base.Deadlines;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.net.tls.BufferBudget;
@@ -250,7 +251,7 @@ public final class RedisEndpoint {
         vertx.cancelTimer(reloadTimer);
         return ServerChannels.close(listeningInRole)
                 .compose(done -> ServerChannels.close(listening))
-                .compose(done -> end(vertx, settings.drainTimeoutMillis()));
+                .compose(done -> end(vertx, deadlineIn(settings.drainTimeoutMillis())));
     }
 
     /** Ends all that is left. Called once more when the HTTP port has closed, which may have sent commands until then. */
@@ -258,21 +259,25 @@ public final class RedisEndpoint {
         loops.values().forEach(RedisLoop::stop);
     }
 
-    private Future<Void> end(Vertx vertx, long leftMillis) {
-        if (isIdle() || leftMillis <= 0) {
+    private Future<Void> end(Vertx vertx, long deadlineNanos) {
+        if (isIdle() || Deadlines.isDue(System.nanoTime(), deadlineNanos)) {
             endConnections(client -> true);
-            return endLast(vertx, LAST_REPLIES_MILLIS);
+            return endLast(vertx, deadlineIn(LAST_REPLIES_MILLIS));
         }
         loops.values().forEach(loop -> loop.endQuietConnections(QUIET_NANOS));
-        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> end(vertx, leftMillis - LOOK_MILLIS));
+        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> end(vertx, deadlineNanos));
     }
 
-    private Future<Void> endLast(Vertx vertx, long leftMillis) {
-        if (isIdle() || leftMillis <= 0) {
+    private static long deadlineIn(long millis) {
+        return Deadlines.after(System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    private Future<Void> endLast(Vertx vertx, long deadlineNanos) {
+        if (isIdle() || Deadlines.isDue(System.nanoTime(), deadlineNanos)) {
             stop();
             return Future.succeededFuture();
         }
-        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> endLast(vertx, leftMillis - LOOK_MILLIS));
+        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> endLast(vertx, deadlineNanos));
     }
 
     private boolean isIdle() {

@@ -2,6 +2,7 @@ package io.grapevine.app.redis;
 
 import io.grapevine.app.NodeCore;
 import io.grapevine.app.strong.StrongPart;
+import io.grapevine.base.Deadlines;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.RedisConfig;
 import io.grapevine.driver.NodeDriver;
@@ -148,10 +149,10 @@ final class ClientFailover {
         }
         directory.watch();
         directory.refresh();
-        return moveClients(SEARCH_MILLIS);
+        return moveClients(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SEARCH_MILLIS));
     }
 
-    private Future<Void> moveClients(long leftMillis) {
+    private Future<Void> moveClients(long deadlineNanos) {
         Topology topology = directory.topology();
         RedisNode target = topology == null || topology.isPrimary() ? null : topology.primary();
         boolean isCurrent = topology != null && !topology.self().isReady();
@@ -159,9 +160,10 @@ final class ClientFailover {
             redis.announceMove(config.moveClients() ? target : null, (int) TimeUnit.MILLISECONDS.toSeconds(LINGER_MILLIS));
             return vertx.timer(LINGER_MILLIS, TimeUnit.MILLISECONDS);
         }
-        if (leftMillis <= 0 || topology != null && isCurrent && topology.others().stream().noneMatch(RedisNode::isReady)) {
+        if (Deadlines.isDue(System.nanoTime(), deadlineNanos)
+                || topology != null && isCurrent && topology.others().stream().noneMatch(RedisNode::isReady)) {
             return Future.succeededFuture();
         }
-        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> moveClients(leftMillis - LOOK_MILLIS));
+        return vertx.timer(LOOK_MILLIS, TimeUnit.MILLISECONDS).compose(later -> moveClients(deadlineNanos));
     }
 }
