@@ -28,7 +28,7 @@ final class AtomicLogMutants {
                         .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
                 law("an operation runs again after a failover", HISTORY).from(100)
                         .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
-                law("a write that may have run is reported as refused", HISTORY).from(17)
+                law("a write that may have run is reported as refused", HISTORY).from(23)
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),

@@ -37,9 +37,9 @@ final class CostMutants {
                                 "originState.markSeen(first, last));\n        digest.add(originStates.values().stream().mapToLong(OriginState::digest).sum() - digest.get());"),
                 Mutant.of("all expired entries are removed in one slice", Nets.SLICED, TURN).from(5)
                         .edit("node/Node.java", "EXPIRE_PER_SLICE = 2_048", "EXPIRE_PER_SLICE = Integer.MAX_VALUE"),
-                Mutant.of("a node that is alone sheds all excess in one slice", Nets.SLICED, TURN)
+                Mutant.of("a node that is alone sheds all excess in one slice", Nets.SLICED, TURN).from(61)
                         .edit(EVICTOR, "i < VICTIMS_PER_SLICE && chargedBytes()", "i < Integer.MAX_VALUE && chargedBytes()"),
-                Mutant.of("an eviction owner evicts its whole share in one slice", Nets.SLICED, TURN).from(2)
+                Mutant.of("an eviction owner evicts its whole share in one slice", Nets.SLICED, TURN).from(7)
                         .edit(EVICTOR, "i < VICTIMS_PER_SLICE && shareLeftBytes", "i < Integer.MAX_VALUE && shareLeftBytes"),
                 Mutant.of("a stream's frames are ten times as long", Nets.SLICED, TURN).from(3)
                         .edit("replication/StreamServer.java", "FRAME_BYTES = 64 << 10", "FRAME_BYTES = 640 << 10"),
