@@ -14,14 +14,24 @@ public final class Watchdog {
 
     private final AtomicLong silentTicks = new AtomicLong();
     private volatile boolean isStalled;
+    private long countedNanos;
 
     /** The watched thread calls this after each step, and every few seconds while it has no work. */
     public void onProgress() {
         silentTicks.set(0);
     }
 
-    /** Returns whether {@link #isStalled} has changed. */
-    public boolean onTick() {
+    /**
+     * Returns whether {@link #isStalled} has changed.
+     *
+     * @param nodeNanos when the node last ran. A tick counts only if that has advanced, because a timer makes up for
+     *     the ticks of a pause, and because the thread may merely wait for the node's lock
+     */
+    public boolean onTick(long nodeNanos) {
+        if (Math.abs(nodeNanos - countedNanos) < TICK_MILLIS * 1_000_000 / 2) {
+            return false;
+        }
+        countedNanos = nodeNanos;
         boolean wasStalled = isStalled;
         isStalled = silentTicks.incrementAndGet() > STALL_SECONDS;
         return isStalled != wasStalled;

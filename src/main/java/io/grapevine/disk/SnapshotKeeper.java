@@ -111,7 +111,7 @@ final class SnapshotKeeper {
 
     /** Reports a disk that hangs, which the writing thread cannot do. For a timer on another thread. */
     void checkProgress() {
-        if (!counters.watchdog.onTick()) {
+        if (!counters.watchdog.onTick(driver.latestNanos())) {
             return;
         }
         String disk = "the disk of " + settings.directory();

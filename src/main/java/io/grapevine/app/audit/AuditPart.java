@@ -106,7 +106,8 @@ public final class AuditPart implements NodePart {
         WriteLog opened = log;
         if (opened != null) {
             opened.start(driver);
-            watchdogTimer = vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> opened.checkProgress());
+            watchdogTimer =
+                    vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> opened.checkProgress(driver.latestNanos()));
         }
     }
 

@@ -134,8 +134,8 @@ final class LogLoop {
     }
 
     /** See {@link WriteLog#checkProgress}. */
-    void checkProgress() {
-        if (isIdle || !counters.watchdog.onTick() || counters.failing) {
+    void checkProgress(long nodeNanos) {
+        if (isIdle || !counters.watchdog.onTick(nodeNanos) || counters.failing) {
             return;
         }
         String disk = "the disk of " + settings.directory();

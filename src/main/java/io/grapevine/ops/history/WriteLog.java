@@ -86,8 +86,8 @@ public final class WriteLog {
     }
 
     /** Reports a disk that hangs. To be called every {@link Watchdog#TICK_MILLIS}. */
-    public void checkProgress() {
-        loop.checkProgress();
+    public void checkProgress(long nodeNanos) {
+        loop.checkProgress(nodeNanos);
     }
 
     public LogCounters counters() {
