@@ -34,7 +34,7 @@ final class AtomicLogMutants {
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
                 scenario("a node that loads the state gets no atomic keys", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
-                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(25)
+                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(37)
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().hlc().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
