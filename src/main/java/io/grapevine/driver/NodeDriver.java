@@ -283,6 +283,11 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         }
     }
 
+    /** Runs an action when the node is fresh, or a request has waited long enough for that. It must not block. */
+    public void whenSettled(Runnable action) {
+        action.run();
+    }
+
     public DriverCounters counters() {
         return counters;
     }

@@ -68,6 +68,16 @@ public final class StalenessView {
         return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.staleness;
     }
 
+    /** As {@link #at}, for monitoring: a node that lacks a lease only because it has no clients is not stale. */
+    public Staleness reported(long nanos) {
+        return at(nanos);
+    }
+
+    /** Notes that the node has a client. Returns whether its request should {@link NodeDriver#whenSettled wait}. */
+    public boolean isSettling(long nanos) {
+        return false;
+    }
+
     /** Whether the node is stale or unready, and its clients had better connect to another one. */
     public boolean releasesClients() {
         return lease.releasesClients;

@@ -44,6 +44,7 @@ public final class StalenessCheck {
     private boolean lacksMajority;
     private boolean hasGivenUpOnAll;
     private boolean isReady;
+    private long freshNanos = Deadlines.NEVER;
 
     StalenessCheck(NodeParts parts, Lifecycle lifecycle) {
         this.membership = parts.membership;
@@ -87,7 +88,19 @@ public final class StalenessCheck {
                 || membership.connected() && replication.readiness().needsExchange()) {
             return Staleness.CATCHING_UP;
         }
+        freshNanos = now.nanos();
         return hasGivenUpOnAll ? Staleness.UNREPLICATED : Staleness.FRESH;
+    }
+
+    /**
+     * This node has every write that was acknowledged unmarked more than this long ago. 0 while it is fresh, and
+     * {@code Long.MAX_VALUE} if it never was.
+     */
+    public long staleForNanos(Now now) {
+        if (!judge(now).isStale()) {
+            return 0;
+        }
+        return freshNanos == Deadlines.NEVER ? Long.MAX_VALUE : now.nanos() - freshNanos + MIN_SILENCE_NANOS;
     }
 
     private void recount(Now now) {
