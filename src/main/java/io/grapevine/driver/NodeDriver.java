@@ -184,7 +184,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             }
         } finally {
             lock.unlock();
-            outbox.flush(datagrams, false);
+            afterUnlock(false);
         }
     }
 
@@ -220,7 +220,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         if (written == null || written.isUsed()) {
             thread.wait = new SyncWait();
         }
-        return written == null || written.isDone() ? null : written;
+        return written == null || written.isDone() && !written.isUnconfirmed() ? null : written;
     }
 
     /** Whether this thread has made a change that the peers need since it last asked. */
@@ -276,16 +276,14 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         return staleness;
     }
 
-    /** Returns when {@link #staleness} reflects every write that has given up on a peer so far. Rarely blocks. */
+    /** Returns when {@link #staleness} reflects all inputs so far. */
     public void awaitStaleness() {
-        if (staleness.isOutdated()) {
-            run((n, now) -> {});
-        }
+        run((n, now) -> {});
     }
 
     /** Runs an action when the node is fresh, or a request has waited long enough for that. It must not block. */
     public void whenSettled(Runnable action) {
-        action.run();
+        run((n, now) -> staleness.addWaiting(action));
     }
 
     public DriverCounters counters() {
@@ -380,6 +378,11 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         input("a closed stream", (n, now) -> n.onStreamClosed(now, stream));
     }
 
+    @Override
+    public void onStreamRefused(long stream) {
+        input("a refused stream", (n, now) -> n.onStreamRefused(now, stream));
+    }
+
     // ---- for the gossip loop alone
 
     @Override
@@ -436,7 +439,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             callTime = null;
             lock.unlock();
         }
-        outbox.flush(datagrams, true);
+        afterUnlock(true);
     }
 
     @Override
@@ -464,12 +467,17 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         } finally {
             lock.unlock();
         }
-        outbox.flush(datagrams, true);
+        afterUnlock(true);
         events.deliver(clock.now().nanos());
         if (lateNanos >= 0) {
             lagListener.accept(lateNanos);
         }
         return goOn && !outbox.isFull() ? 0 : sleepNanos;
+    }
+
+    private void afterUnlock(boolean onLoop) {
+        outbox.flush(datagrams, onLoop);
+        staleness.runSettled();
     }
 
     // ---- under the lock
@@ -496,7 +504,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             callTime = null;
             lock.unlock();
         }
-        outbox.flush(datagrams, false);
+        afterUnlock(false);
     }
 
     /** Reads the clock, and handles a pause of the process before any other input. */
@@ -520,6 +528,8 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
 
     private void leave(Now now, boolean onLoop) {
         try {
+            staleness.reportClients(now);
+            node.advanceLease(now);
             poll(now);
             staleness.update(now, pauseDetector.pauseNanos());
             long delayNanos = node.replication().writes().writeDelayNanos(now);

@@ -4,87 +4,147 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.node.Staleness;
 import io.grapevine.node.StalenessCheck;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A node's {@link Staleness}, for threads that answer clients without its lock. The driver updates it after each input.
  *
- * <p>"Fresh" is a lease. A process that resumes after a pause finds it expired, so its event loops mark the requests
- * that have waited in their sockets, even before the gossip loop has noticed the pause. Thread-safe.
+ * <p>"Fresh" has a deadline. A process that resumes after a pause finds it passed, so its event loops hold or mark the
+ * requests that have waited in their sockets, even before the gossip loop has noticed the pause. Thread-safe.
  */
 public final class StalenessView {
 
-    /** A lease is renewed only if that extends it by this much, so that readers rarely miss their CPU cache. */
-    private static final long RENEWAL_NANOS = 20_000_000L;
+    /** The deadline moves only in such steps, and requests are noted only so often, to spare the CPU caches. */
+    private static final long STEP_NANOS = 20_000_000L;
 
-    private record Lease(Staleness staleness, long untilNanos, boolean releasesClients, int giveUpCount) {}
+    private record State(
+            Staleness staleness, Staleness reported, long untilNanos, boolean expectsLease, boolean releasesClients) {}
 
     private final StalenessCheck check;
+    /** The requests that wait for a lease. Guarded by the node's lock. */
+    private final List<Runnable> waiting = new ArrayList<>();
+
+    private final Queue<Runnable> settled = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger unconfirmedReplyCount = new AtomicInteger();
     private volatile boolean isEnabled;
-    private volatile Lease lease = new Lease(Staleness.FRESH, Deadlines.NEVER, false, 0);
+    private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
+    private volatile long requestNanos = Deadlines.NEVER;
+    private long notedRequestNanos = Deadlines.NEVER;
 
     StalenessView(StalenessCheck check) {
         this.check = check;
     }
+
+    // ---- for the driver
 
     /** Until this is called, the view says "fresh". */
     void enable() {
         isEnabled = true;
     }
 
-    /**
-     * Called under the node's lock.
-     *
-     * @param pauseNanos from when on the process counts as paused, unless the gossip loop runs before
-     */
-    void update(Now now, long pauseNanos) {
+    /** Tells the node of its clients. Called under the node's lock, before its output is polled. */
+    void reportClients(Now now) {
         if (!isEnabled) {
             return;
         }
-        Staleness staleness = check.judge(now);
-        long silentNanos = check.silentNanos();
-        long untilNanos = silentNanos == Deadlines.NEVER || staleness.isStale()
-                ? Deadlines.NEVER
-                : Deadlines.earlier(silentNanos, pauseNanos);
-        boolean releasesClients = (staleness.isStale() || check.isUnready()) && check.knowsOtherNodes();
-        int giveUpCount = check.giveUpCount();
-        Lease old = lease;
+        check.expectClients(now);
+        if (notedRequestNanos != requestNanos || !waiting.isEmpty()) {
+            notedRequestNanos = requestNanos;
+            check.onRequest(now);
+        }
+    }
+
+    /** Called under the node's lock. */
+    void addWaiting(Runnable request) {
+        waiting.add(request);
+    }
+
+    /**
+     * Called under the node's lock.
+     *
+     * @param pauseNanos from when on the process counts as paused; {@code NEVER} if the gossip loop does not run
+     */
+    void update(Now now, long pauseNanos) {
+        if (isEnabled) {
+            publish(now, pauseNanos);
+        }
+        if (!waiting.isEmpty() && !(state.expectsLease && state.staleness.isStale())) {
+            settled.addAll(waiting);
+            waiting.clear();
+        }
+    }
+
+    /** Resumes the requests that have waited. Called without the lock. */
+    void runSettled() {
+        for (Runnable request = settled.poll(); request != null; request = settled.poll()) {
+            request.run();
+        }
+    }
+
+    private void publish(Now now, long pauseNanos) {
+        Staleness staleness = check.forAnswers(now);
+        Staleness reported = staleness.isStale() ? check.judge(now) : staleness;
+        long untilNanos = reported.isStale() ? Deadlines.NEVER : check.freshUntilNanos(now, pauseNanos);
+        boolean expectsLease = pauseNanos != Deadlines.NEVER && check.expectsLease(now);
+        boolean releasesClients =
+                (reported.isStale() && !expectsLease || check.isUnready()) && check.knowsOtherNodes();
+        State old = state;
         if (staleness != old.staleness
+                || reported != old.reported
+                || expectsLease != old.expectsLease
                 || releasesClients != old.releasesClients
-                || giveUpCount != old.giveUpCount
                 || !isAbout(old.untilNanos, untilNanos)) {
-            lease = new Lease(staleness, untilNanos, releasesClients, giveUpCount);
+            state = new State(staleness, reported, untilNanos, expectsLease, releasesClients);
         }
     }
 
     private static boolean isAbout(long oldNanos, long newNanos) {
         return oldNanos == Deadlines.NEVER || newNanos == Deadlines.NEVER
                 ? oldNanos == newNanos
-                : newNanos - oldNanos >= 0 && newNanos - oldNanos < RENEWAL_NANOS;
+                : newNanos - oldNanos >= 0 && newNanos - oldNanos < STEP_NANOS;
+    }
+
+    // ---- for requests
+
+    /** Notes that the node has a client. Returns whether its request should {@link NodeDriver#whenSettled wait}. */
+    public boolean isSettling(long nanos) {
+        long lastNanos = requestNanos;
+        if (lastNanos == Deadlines.NEVER || nanos - lastNanos >= STEP_NANOS) {
+            requestNanos = nanos;
+        }
+        State current = state;
+        return current.expectsLease && (current.staleness.isStale() || Deadlines.isDue(nanos, current.untilNanos));
     }
 
     /** @param nanos the current time on the node's clock */
     public Staleness at(long nanos) {
-        Lease current = lease;
-        return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.staleness;
+        State current = state;
+        if (Deadlines.isDue(nanos, current.untilNanos)) {
+            return Staleness.CATCHING_UP;
+        }
+        return current.staleness == Staleness.FRESH && unconfirmedReplyCount.get() > 0
+                ? Staleness.UNREPLICATED
+                : current.staleness;
     }
 
     /** As {@link #at}, for monitoring: a node that lacks a lease only because it has no clients is not stale. */
     public Staleness reported(long nanos) {
-        return at(nanos);
+        State current = state;
+        return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.reported;
     }
 
-    /** Notes that the node has a client. Returns whether its request should {@link NodeDriver#whenSettled wait}. */
-    public boolean isSettling(long nanos) {
-        return false;
+    /** Makes {@link #at} mark the replies to writes, until the returned action has run. */
+    public Runnable markWrites() {
+        unconfirmedReplyCount.incrementAndGet();
+        return unconfirmedReplyCount::decrementAndGet;
     }
 
     /** Whether the node is stale or unready, and its clients had better connect to another one. */
     public boolean releasesClients() {
-        return lease.releasesClients;
-    }
-
-    /** Whether a write has given up on a peer during an input that has not ended yet. */
-    boolean isOutdated() {
-        return isEnabled && lease.giveUpCount != check.giveUpCount();
+        return state.releasesClients;
     }
 }

@@ -37,4 +37,9 @@ public interface StreamHandler {
 
     /** The stream has ended, and not by a command. */
     void onStreamClosed(long stream);
+
+    /** As {@link #onStreamClosed}, if the other host has answered that no process listens on the port. */
+    default void onStreamRefused(long stream) {
+        onStreamClosed(stream);
+    }
 }

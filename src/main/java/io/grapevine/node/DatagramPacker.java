@@ -8,6 +8,7 @@ import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.DatagramBuilder;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.EnvelopeHeader;
+import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.Ack;
@@ -82,6 +83,10 @@ final class DatagramPacker {
         return message instanceof MembershipMessage || message instanceof Gossip;
     }
 
+    private static boolean needsRosterReport(NodeMessage message) {
+        return message instanceof Gossip || message instanceof LeaseMessage.Reply || MemberQueries.isAnswer(message);
+    }
+
     private boolean add(DatagramBuilder builder, NodeMessage message) {
         boolean added = builder.tryAdd(message);
         if (added) {
@@ -105,7 +110,7 @@ final class DatagramPacker {
                     postponed = next;
                     break;
                 }
-                if (!hasReport && (next.message() instanceof Gossip || MemberQueries.isAnswer(next.message()))) {
+                if (!hasReport && needsRosterReport(next.message())) {
                     hasReport = add(builder, roster.report());
                 }
                 boolean empty = next.message() instanceof Updates updates && updates.records().isEmpty()

@@ -4,9 +4,11 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
+import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage;
@@ -38,6 +40,7 @@ final class MessageRouter {
     private final Replication replication;
     private final ClusterClock clock;
     private final RosterKeeper roster;
+    private final FreshnessLease lease;
     private final Seams seams;
     private final ReleaseCheck releases;
     private final NodeStreams streams;
@@ -56,6 +59,7 @@ final class MessageRouter {
         this.replication = parts.replication;
         this.clock = parts.clock;
         this.roster = parts.roster;
+        this.lease = parts.lease;
         this.seams = parts.seams;
         this.releases = parts.releases;
         this.streams = parts.streams;
@@ -121,6 +125,8 @@ final class MessageRouter {
                     }
                     replication.onMessage(now, from, envelope.sender(), ofReplication);
                 });
+            } else if (message instanceof LeaseMessage ofLease && !own && membership.connected()) {
+                apply(message, () -> lease.onMessage(now, envelope.sender(), ofLease));
             } else if (message instanceof PathMessage ofPath && !own && membership.connected()) {
                 paths.onMessage(now, from, envelope.sender(), ofPath);
             }

@@ -263,6 +263,12 @@ public final class Node {
         afterInput(now);
     }
 
+    /** As {@link #onStreamClosed}, if the other host has answered that no process listens on the port. */
+    public void onStreamRefused(Now now, long stream) {
+        replication.streams().onRefused(now, stream);
+        onStreamClosed(now, stream);
+    }
+
     // ---- inputs: time, seeds and pauses
 
     public void onWakeup(Now now) {
@@ -406,6 +412,7 @@ public final class Node {
             membership.connect(now);
             replication.connect(now);
             lifecycle.onConnect(now);
+            staleness.onMembersChanged();
             membership.peers().forEach(peer -> updatePeer(now, peer.origin()));
             afterInput(now);
         }
@@ -415,6 +422,7 @@ public final class Node {
     public void disconnect(Now now) {
         if (membership.connected()) {
             List<MemberRecord> peers = membership.peers();
+            parts.lease.release(now);
             membership.disconnect(now);
             peers.forEach(peer -> roster.onPeerGone(now, peer));
             replication.disconnect(now);
@@ -464,6 +472,7 @@ public final class Node {
         }
         lifecycle.onLeaving();
         membership.leave(now);
+        staleness.onMembersChanged();
         afterInput(now);
     }
 
@@ -541,6 +550,10 @@ public final class Node {
         MemberRecord peer = membership.peer(origin);
         if (peer == null) {
             MemberRecord gone = membership.member(origin);
+            if (gone != null && gone.hasStopped()) {
+                replication.onPeerStopped(origin);
+                parts.lease.onEnded(now, origin);
+            }
             replication.onPeerGone(origin);
             if (gone != null) {
                 roster.onPeerGone(now, gone);
@@ -558,6 +571,7 @@ public final class Node {
         Origin fresh = Origin.random(random);
         map.own().change(fresh);
         membership.changeOrigin(now, fresh);
+        staleness.onMembersChanged();
         events.add(new NodeEvent(NodeEvent.Level.ALARM, "self-fenced", "found writes of its own origin " + old
                 + " that it never made, and continues under the new origin " + fresh));
     }
@@ -593,6 +607,7 @@ public final class Node {
         lifecycle.onRefused();
         replication.disconnect(now);
         membership.withdraw(now);
+        staleness.onMembersChanged();
     }
 
     // ---- outputs
@@ -605,10 +620,19 @@ public final class Node {
         long next = Deadlines.earlier(map.expiry().nextNanos(),
                 Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
         next = Deadlines.earlier(next, parts.paths.nextWakeupNanos());
+        next = Deadlines.earlier(next, parts.lease.nextWakeupNanos());
         return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));
     }
 
+    /** Renews the lease, and releases the replies that may leave. {@link #pollDatagram} does that too. */
+    public void advanceLease(Now now) {
+        replication.replies().advance(now);
+        parts.lease.advance(now);
+        replication.replies().advance(now);
+    }
+
     public @Nullable Datagram pollDatagram(Now now) {
+        advanceLease(now);
         Datagram rejection = parts.unreadable.poll();
         return rejection != null ? rejection : parts.paths.poll(now);
     }

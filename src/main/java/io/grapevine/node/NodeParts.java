@@ -4,6 +4,7 @@ import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
 import io.grapevine.protocol.EnvelopeCodec;
@@ -29,6 +30,7 @@ final class NodeParts {
     final ClusterClock clock;
     final Replication replication;
     final RosterKeeper roster;
+    final FreshnessLease lease;
     final EndedValues endedValues;
     final Seams seams;
     final ReleaseCheck releases;
@@ -79,6 +81,8 @@ final class NodeParts {
         });
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
                 roster, counters);
+        lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
+        replication.replies().setPermit(lease);
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

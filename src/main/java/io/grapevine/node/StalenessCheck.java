@@ -2,94 +2,104 @@ package io.grapevine.node;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.membership.Membership;
-import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberState;
-import io.grapevine.replication.PeerContact;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.Resync;
-import io.grapevine.roster.Roster;
-import io.grapevine.roster.RosterView;
 
 /**
- * Decides a node's {@link Staleness}. It sends nothing, and changes nothing that other nodes can see.
- *
- * <p>A node is isolated if it is in {@linkplain PeerContact contact} with no majority of the roster, or if no peer at
- * all has sent it anything while a probe timed out. The second rule finds a cut within 1.5 s by default, also if the
- * node does not write. Afterwards, and after a pause, the node is stale until its {@link Resync} is complete.
- *
- * <p>For callers that hold the node's lock, except for {@link #giveUpCount}.
+ * Decides a node's {@link Staleness}: by the {@link FreshnessLease} wherever that applies, and otherwise by the
+ * {@link StalenessEstimate}. For callers that hold the node's lock. Most calls take constant time.
  */
 public final class StalenessCheck {
 
-    /** Shorter silences never count, however short the probe interval is: writes wait 1 s for a silent peer. */
-    private static final long MIN_SILENCE_NANOS = 1_500_000_000L;
-    /** The members are counted again after this time, and at once if they have changed. */
-    private static final long RECOUNT_NANOS = 100_000_000L;
+    /** A node that becomes ready gets a lease at once, so that its first clients need not wait for a comparison. */
+    private static final long FIRST_LEASE_NANOS = 2_000_000_000L;
 
     private final Membership membership;
     private final Replication replication;
-    private final PeerContact contact;
-    private final Resync resync;
-    private final Lifecycle lifecycle;
-    private final RosterView roster;
-
-    /** When the peers count as silent, unless one is heard before. */
-    private long silentNanos = Deadlines.NEVER;
-
-    private long recountNanos;
-    private boolean haveMembersChanged = true;
-    private int countedGiveUps;
-    private Roster countedRoster;
-    private boolean lacksMajority;
-    private boolean hasGivenUpOnAll;
-    private boolean isReady;
+    private final FreshnessLease lease;
+    private final StalenessEstimate estimate;
+    private boolean wasReady;
+    /** This node has every write that was acknowledged unmarked before this time. */
     private long freshNanos = Deadlines.NEVER;
 
     StalenessCheck(NodeParts parts, Lifecycle lifecycle) {
-        this.membership = parts.membership;
-        this.replication = parts.replication;
-        this.contact = replication.contact();
-        this.resync = replication.resync();
-        this.lifecycle = lifecycle;
-        this.roster = parts.roster.view();
-        this.countedRoster = roster.current();
+        membership = parts.membership;
+        replication = parts.replication;
+        lease = parts.lease;
+        estimate = new StalenessEstimate(parts, lifecycle);
     }
+
+    // ---- inputs
 
     /** A datagram of another member has arrived. To be called before its messages are handled. */
     void onHeard(Now now) {
-        if (Deadlines.isDue(now.nanos(), silentNanos())) {
-            resync.require();
-        }
-        long earliest = Deadlines.after(now.nanos(), MIN_SILENCE_NANOS);
-        long timeout = membership.nextProbeTimeoutNanos();
-        silentNanos = timeout == Deadlines.NEVER ? earliest : Deadlines.later(earliest, timeout);
+        estimate.onHeard(now);
     }
 
     /** A member has joined, changed its state or was forgotten, or this node has connected or disconnected. */
     void onMembersChanged() {
-        haveMembersChanged = true;
-        if (contact.peerCount() == 0) {
-            silentNanos = Deadlines.NEVER;
+        estimate.onMembersChanged();
+        lease.onMembersChanged();
+    }
+
+    /** A client has sent a request, so the node needs a lease. */
+    public void onRequest(Now now) {
+        lease.keepFor(now, FreshnessLease.IDLE_NANOS);
+    }
+
+    /** To be called after each input of a node that serves clients. */
+    public void expectClients(Now now) {
+        if (!wasReady && membership.self().ready()) {
+            wasReady = true;
+            lease.keepFor(now, FIRST_LEASE_NANOS);
         }
     }
 
-    /** To be called several times a second, so that no isolation goes unnoticed. Most calls take constant time. */
-    public Staleness judge(Now now) {
-        haveMembersChanged |= !countedRoster.equals(roster.current());
-        if (haveMembersChanged || giveUpCount() != countedGiveUps || now.nanos() - recountNanos >= 0) {
-            recount(now);
-        }
-        if (lifecycle.isLoadingFirstEntries(now)) {
-            return Staleness.LOADING;
-        } else if (lacksMajority || Deadlines.isDue(now.nanos(), silentNanos())) {
-            return Staleness.ISOLATED;
-        } else if (resync.isNeeded() && contact.peerCount() > 0
-                || membership.connected() && replication.readiness().needsExchange()) {
+    // ---- state
+
+    /** What an answer has to say about itself. */
+    public Staleness forAnswers(Now now) {
+        Staleness estimated = estimate.judge(now);
+        if (estimated == Staleness.LOADING || !lease.applies(now)) {
+            freshNanos = estimated.isStale() ? freshNanos : now.nanos() - StalenessEstimate.MIN_SILENCE_NANOS;
+            return estimated;
+        } else if (!lease.isHeld(now)) {
+            boolean isIsolated = lease.isPending(now) || !replication.readiness().isLoaded()
+                    ? estimate.lacksMajority()
+                    : !lease.reachesMajority(now);
+            return isIsolated ? Staleness.ISOLATED : Staleness.CATCHING_UP;
+        } else if (replication.readiness().needsExchange() || !replication.readiness().isLoaded()) {
             return Staleness.CATCHING_UP;
         }
         freshNanos = now.nanos();
-        return hasGivenUpOnAll ? Staleness.UNREPLICATED : Staleness.FRESH;
+        return lease.isPermitOverdue(now) ? Staleness.UNREPLICATED : Staleness.FRESH;
+    }
+
+    /** As {@link #forAnswers}, except that a node is not stale merely because it is idle and asks for no lease. */
+    public Staleness judge(Now now) {
+        return isEstimated(now) && lease.applies(now) ? estimate.judge(now) : forAnswers(now);
+    }
+
+    /** Whether a stale node expects to be fresh in a moment, so that a request should wait. */
+    public boolean expectsLease(Now now) {
+        return lease.applies(now)
+                && lease.isPending(now)
+                && replication.readiness().isLoaded()
+                && !estimate.lacksMajority();
+    }
+
+    /**
+     * When {@link #judge} turns stale without further input; {@code NEVER} on a single node.
+     *
+     * @param pauseNanos from when on the process counts as paused
+     */
+    public long freshUntilNanos(Now now, long pauseNanos) {
+        if (!isEstimated(now)) {
+            return lease.untilNanos();
+        }
+        long silentNanos = estimate.silentNanos();
+        return silentNanos == Deadlines.NEVER ? Deadlines.NEVER : Deadlines.earlier(silentNanos, pauseNanos);
     }
 
     /**
@@ -100,41 +110,12 @@ public final class StalenessCheck {
         if (!judge(now).isStale()) {
             return 0;
         }
-        return freshNanos == Deadlines.NEVER ? Long.MAX_VALUE : now.nanos() - freshNanos + MIN_SILENCE_NANOS;
+        return freshNanos == Deadlines.NEVER ? Long.MAX_VALUE : Math.max(1, now.nanos() - freshNanos);
     }
 
-    private void recount(Now now) {
-        haveMembersChanged = false;
-        countedGiveUps = giveUpCount();
-        recountNanos = now.nanos() + RECOUNT_NANOS;
-        countedRoster = roster.current();
-        lacksMajority = !roster.isMajority(name -> isReached(now, name));
-        // A starting node compares itself with its peers anyway.
-        if (lacksMajority && lifecycle.wasReady()) {
-            resync.require();
-        } else {
-            resync.judge();
-        }
-        hasGivenUpOnAll = contact.hasGivenUpOnAll();
-        isReady = lifecycle.readiness(now).ready();
-    }
-
-    /** A peer with an unknown roster cannot give this node a majority. But it keeps one, or the mark would flicker. */
-    private boolean isReached(Now now, String name) {
-        MemberRecord peer = membership.peerNamed(name);
-        return peer != null
-                && contact.isReached(now, peer.origin(), peer.state() == MemberState.SUSPECT)
-                && (!lacksMajority || roster.hasMerged(peer.origin()));
-    }
-
-    /** When the node turns stale, unless it hears from a peer before; {@code NEVER} if it has no peer. */
-    public long silentNanos() {
-        return contact.peerCount() == 0 ? Deadlines.NEVER : silentNanos;
-    }
-
-    /** Whether the node was unready when the members were last counted. */
+    /** Whether the node was unready a moment ago. */
     public boolean isUnready() {
-        return !isReady;
+        return estimate.isUnready();
     }
 
     /** Whether this node knows of another one, to which its clients could go. */
@@ -142,8 +123,7 @@ public final class StalenessCheck {
         return membership.recordCount() > 0;
     }
 
-    /** As {@link PeerContact#giveUpCount}. */
-    public int giveUpCount() {
-        return contact.giveUpCount();
+    private boolean isEstimated(Now now) {
+        return !lease.applies(now) || lease.isDormant(now);
     }
 }

@@ -57,8 +57,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long ROSTER = 1L << 46;
     /** The member's name was generated, so its next run will have another one. */
     public static final long GENERATED_NAME = 1L << 47;
+    /** The member grants freshness leases. */
+    public static final long LEASES = 1L << 48;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

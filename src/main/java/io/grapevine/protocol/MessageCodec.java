@@ -76,6 +76,8 @@ final class MessageCodec {
             case STREAM_REFUSED -> out.text(((StreamRefused) message).reason());
             case KEY_STATE -> KeyStateCodec.write(out, (KeyState) message);
             case ROSTER -> ((RosterMessage) message).write(out);
+            case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
+            case LEASE_REPLY -> ((LeaseMessage.Reply) message).write(out);
             case PATH -> ((PathMessage) message).write(out);
         }
     }
@@ -121,6 +123,8 @@ final class MessageCodec {
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_STATE -> KeyStateCodec.read(in);
             case ROSTER -> RosterMessage.read(in);
+            case LEASE_REQUEST -> LeaseMessage.Request.read(in);
+            case LEASE_REPLY -> LeaseMessage.Reply.read(in);
             case PATH -> PathMessage.read(in);
         };
     }

@@ -43,6 +43,8 @@ public enum MessageKind {
     KEY_STATE(64, ReplicationMessage.KeyState.class),
     // 65 is reserved: builds up to 3aaaa3df sent it as ATOMIC.
     ROSTER(66, RosterMessage.class),
+    LEASE_REQUEST(67, LeaseMessage.Request.class),
+    LEASE_REPLY(68, LeaseMessage.Reply.class),
     PATH(80, PathMessage.class);
 
     /**

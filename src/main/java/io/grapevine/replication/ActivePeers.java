@@ -10,7 +10,6 @@ import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,13 +30,10 @@ final class ActivePeers {
     private static final long MAX_WRITE_DELAY_NANOS = 250_000_000L;
     /** The longest delay because much waits for a peer, whatever the reason. */
     private static final long MAX_FULL_DELAY_NANOS = 50_000_000L;
-    /** No answer waits longer for peers to acknowledge its write. Most that stand still, such as for garbage collection, go on much sooner. */
-    static final long MAX_HELD_NANOS = 1_000_000_000L;
-    /** No answer waits longer for a peer whose process has probably ended. */
-    static final long MAX_HELD_BY_ENDED_NANOS = 45_000_000L;
 
     private final Function<Origin, DeltaQueue> deltaQueues;
     private final PeerConnections connections;
+    private final ReplyWaits replies;
     /** Peers to which something may have to be sent at once. */
     private final ArrayDeque<PeerState> scheduled = new ArrayDeque<>();
     /** Peers with changes that are not acknowledged, in either direction, when last checked. */
@@ -47,87 +43,46 @@ final class ActivePeers {
     /** No queue has a time-out before this, and no acknowledgement is due before. */
     private long nextWakeupNanos = Deadlines.NEVER;
     private long sweptNanos;
-    /** The answers that wait, the oldest first. Those that do not wait any more are removed later. */
-    private final ArrayDeque<SyncWait> syncWaits = new ArrayDeque<>();
-    /** The one that waits for the next changes of this node; null if none does. */
-    private @Nullable SyncWait syncWait;
-    private boolean isOver;
-    private final AtomicInteger giveUpCount = new AtomicInteger();
-    private final ReplicationCounters counters;
 
     /** @param deltaQueues creates the queue for a peer */
-    ActivePeers(Function<Origin, DeltaQueue> deltaQueues, PeerConnections connections, ReplicationCounters counters) {
+    ActivePeers(Function<Origin, DeltaQueue> deltaQueues, PeerConnections connections, ReplyWaits replies) {
         this.deltaQueues = deltaQueues;
         this.connections = connections;
-        this.counters = counters;
+        this.replies = replies;
     }
 
     // ---- inputs
 
-    /**
-     * The next changes of this node are made by a thread whose answer waits until the peers have them.
-     *
-     * @param waiting null if none waits
-     */
-    void setSyncWait(@Nullable SyncWait waiting) {
-        syncWait = isOver ? null : waiting;
-    }
-
-    @Nullable SyncWait syncWait() {
-        return syncWait;
-    }
-
     /** Whether an answer waits for the next changes. */
     boolean hasSyncWait() {
-        return syncWait != null;
+        return replies.current() != null;
     }
 
     /** As {@link #offer}, for a change that this node has made and tells every member. */
     void offerOwn(Now now, PeerState to, PendingChange change) {
-        SyncWait waiting = syncWait;
-        if (waiting != null && !to.isLoading) {
-            if (isWaitedFor(to)) {
-                holdBack(now, waiting, change);
-                connections.use(now, to);
-            } else {
-                counters.changesNotSynced++;
-            }
+        if (replies.await(now, to, change)) {
+            connections.use(now, to);
         }
         offer(now, to, change);
-        if (to.deltaQueue != null && to.deltaQueue.hasLongEntries() && isWaitedFor(to)) {
+        if (to.deltaQueue != null && to.deltaQueue.hasLongEntries() && to.isWaitedFor()) {
             connections.use(now, to);
         }
     }
 
-    /** Whether replies to writes wait for this peer: it is neither loading nor lagging. */
-    static boolean isWaitedFor(PeerState peer) {
-        return !peer.isLoading && !peer.isSkipped();
-    }
-
     /** Lets the answer wait until a peer that is in sync has acknowledged the removals that are queued for it already. */
     void awaitQueuedRemovals(Now now, PeerState from) {
-        SyncWait waiting = syncWait;
         DeltaQueue queue = from.deltaQueue;
-        if (waiting != null && queue != null && isWaitedFor(from) && !queue.isIdle()) {
-            queue.queued().filter(change -> !change.kills.isEmpty()).forEach(change -> holdBack(now, waiting, change));
+        if (hasSyncWait() && queue != null && from.isWaitedFor() && !queue.isIdle()) {
+            queue.queued().filter(change -> !change.kills.isEmpty()).forEach(change -> replies.await(now, from, change));
             connections.use(now, from);
         }
-    }
-
-    private void holdBack(Now now, SyncWait waiting, PendingChange change) {
-        if (waiting.begin(now.nanos())) {
-            syncWaits.add(waiting);
-            nextWakeupNanos = Deadlines.earlier(nextWakeupNanos, now.nanos() + MAX_HELD_BY_ENDED_NANOS);
-        }
-        counters.ownChanges++;
-        change.holdBack(waiting);
     }
 
     /** Queues a change for a peer. */
     void offer(Now now, PeerState to, PendingChange change) {
         DeltaQueue deltaQueue = to.deltaQueue;
         if (deltaQueue == null) {
-            deltaQueue = deltaQueues.apply(to.origin);
+            deltaQueue = deltaQueues.apply(to.origin).onSkip(() -> replies.skip(to));
             to.deltaQueue = deltaQueue;
             retain(to);
         }
@@ -178,7 +133,6 @@ final class ActivePeers {
             return;
         }
         nextWakeupNanos = Deadlines.NEVER;
-        releaseLate(now);
         unacknowledged.removeIf(peerState -> {
             if (peerState.gone || peerState.isIdle() && !peerState.hasPendingAck()) {
                 peerState.isUnacknowledged = false;
@@ -191,46 +145,6 @@ final class ActivePeers {
             scheduleSend(peerState);
             return false;
         });
-    }
-
-    /** Answers that have waited for long go out. Who has kept them waiting is not waited for until it has caught up. */
-    private void releaseLate(Now now) {
-        for (SyncWait first = syncWaits.peek(); first != null; first = syncWaits.peek()) {
-            long heldNanos = now.nanos() - first.sinceNanos();
-            if (!first.isDone() && heldNanos >= MAX_HELD_BY_ENDED_NANOS) {
-                passOver(first, heldNanos >= MAX_HELD_NANOS);
-            }
-            if (!first.isDone()) {
-                // Later ones wait for the same peers.
-                long nextNanos = (heldNanos / MAX_HELD_BY_ENDED_NANOS + 1) * MAX_HELD_BY_ENDED_NANOS;
-                nextWakeupNanos = Deadlines.earlier(nextWakeupNanos, first.sinceNanos() + Math.min(MAX_HELD_NANOS, nextNanos));
-                return;
-            }
-            syncWaits.remove();
-        }
-    }
-
-    /** @param all whether the answer waits no longer for peers that are alive, either */
-    private void passOver(SyncWait late, boolean all) {
-        for (PeerState peerState : kept) {
-            if (peerState.deltaQueue != null && (all || !PeerConnections.isAlive(peerState)) && peerState.deltaQueue.holdsBack(late)) {
-                giveUpCount.incrementAndGet();
-                peerState.deltaQueue.fallBehind();
-            }
-        }
-        if (all) {
-            late.giveUp();
-        }
-    }
-
-    /** This process did not run for long. What has arrived meanwhile is lost, so the peers get the time again to acknowledge what answers wait for. */
-    void onPause(Now now) {
-        syncWaits.forEach(answer -> answer.restart(now.nanos()));
-    }
-
-    /** A connection to a peer has ended. */
-    void onConnectionEnded(Now now) {
-        nextWakeupNanos = Deadlines.earlier(nextWakeupNanos, now.nanos());
     }
 
     private void wakeFor(PeerState peerState) {
@@ -265,34 +179,20 @@ final class ActivePeers {
     void remove(PeerState gone) {
         kept.remove(gone);
         gone.isKept = false;
-        giveUpCount.incrementAndGet();
-        release(gone);
+        replies.skip(gone);
+        if (gone.deltaQueue != null) {
+            gone.deltaQueue.skip();
+        }
         connections.close(gone);
         gone.deltaQueue = null;
         gone.ackTracker = null;
     }
 
-    /** No answer waits for peers any more. */
-    void end() {
-        isOver = true;
-        kept.forEach(ActivePeers::release);
-        syncWaits.forEach(SyncWait::giveUp);
-        syncWaits.clear();
-    }
-
-    private static void release(PeerState gone) {
-        if (gone.deltaQueue != null) {
-            gone.deltaQueue.fallBehind();
-        }
-    }
-
     /** Removes all peers. */
     void clear() {
-        kept.forEach(ActivePeers::release);
-        kept.forEach(connections::close);
+        List.copyOf(kept).forEach(this::remove);
         scheduled.clear();
         unacknowledged.clear();
-        kept.clear();
         nextWakeupNanos = Deadlines.NEVER;
     }
 
@@ -403,11 +303,6 @@ final class ActivePeers {
                 action.accept(peerState.deltaQueue);
             }
         }
-    }
-
-    /** As {@link PeerContact#giveUpCount}. */
-    int giveUpCount() {
-        return giveUpCount.get();
     }
 
     /** How many peers have queues. */

@@ -89,7 +89,7 @@ final class AntiEntropy {
      */
     void consider(Now now, PeerState peerState, boolean urgent) {
         if (!peerState.differs || !peerState.hasGossiped() || !mayBegin(peerState)
-                || peerState.exchanged && now.nanos() - peerState.exchangedNanos < settings.intervalNanos()) {
+                || peerState.comparisons.hasBegunWithin(now, settings.intervalNanos())) {
             return;
         }
         boolean full = peerState.isFull();
@@ -100,17 +100,16 @@ final class AntiEntropy {
             // without them. So this wait has a limit.
             return;
         }
-        if ((full || unready) && peerState.exchanged
-                && now.nanos() - peerState.exchangedNanos < FULL_INTERVALS * settings.intervalNanos()) {
+        if ((full || unready) && peerState.comparisons.hasBegunWithin(now, FULL_INTERVALS * settings.intervalNanos())) {
             return;
         }
-        boolean direct = settings.direct(peerTable.size() + 1);
-        if (!urgent && !direct && started && now.nanos() - startedNanos < GOSSIPED_INTERVALS * settings.intervalNanos()) {
+        boolean isSmall = settings.isSmall(peerTable.size() + 1);
+        if (!urgent && !isSmall && started && now.nanos() - startedNanos < GOSSIPED_INTERVALS * settings.intervalNanos()) {
             return;
         }
         long differs = now.nanos() - peerState.differsSinceNanos;
         boolean quiet = !peerState.isBusy() && peerState.isIdle();
-        long patience = peerState.repairLeftToPeer || !direct ? MAX_WAIT_INTERVALS : map.self().compareTo(peerState.origin) < 0 ? 1 : 2;
+        long patience = peerState.repairLeftToPeer || !isSmall ? MAX_WAIT_INTERVALS : map.self().compareTo(peerState.origin) < 0 ? 1 : 2;
         if (urgent || quiet && differs >= patience * settings.intervalNanos()
                 || differs >= MAX_WAIT_INTERVALS * settings.intervalNanos()) {
             begin(now, peerState);
@@ -123,17 +122,19 @@ final class AntiEntropy {
 
     /** Starts an exchange with a peer, whatever its digest is, unless one is running or too many are. */
     void begin(Now now, PeerState peerState) {
+        begin(now, peerState, isAwaited.getAsBoolean());
+    }
+
+    void begin(Now now, PeerState peerState, boolean needsTtls) {
         if (!mayBegin(peerState)) {
             return;
         }
-        peerState.exchanged = true;
-        peerState.exchangedNanos = now.nanos();
-        peerState.wasReady = peerState.isReady();
+        peerState.comparisons.onBegun(now, peerState.isReady());
         started = true;
         startedNanos = now.nanos();
         DigestExchange exchange = factory.start(++lastNumber, peerState.peer(), peerState.isFull());
         // A full peer repairs no touches. One that is nearly empty streams its entries once this node is ready.
-        if (isAwaited.getAsBoolean() && !peerState.isFull()) {
+        if (needsTtls && !peerState.isFull()) {
             exchange.includeTtls(peerState.isReady()
                     || !RepairTrigger.isWorthBootstrap(peerState.liveBytes(), map.counts().liveBytes()));
         }
@@ -219,12 +220,12 @@ final class AntiEntropy {
         if (exchange.step() == DigestExchange.Step.BROKEN_OFF) {
             counters.exchangesBrokenOff++;
             if (peerState != null) {
-                peerState.brokenOffCount++;
+                peerState.comparisons.onBrokenOff(exchange.hasFetched());
             }
         } else {
             counters.exchangesDone++;
             if (peerState != null) {
-                peerState.brokenOffCount = 0;
+                peerState.comparisons.onDone(exchange.includesTtls());
                 peerState.differs = false;
                 peerState.repairLeftToPeer = !exchange.hasLearned();
                 compared.accept(peerState);

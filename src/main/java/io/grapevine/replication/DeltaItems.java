@@ -201,6 +201,20 @@ final class DeltaItems {
         return last != null && last.cause() == RemovalCause.REMOVED;
     }
 
+    /** The changes that bring a version to the peer which several others have replaced; none for other changes. */
+    List<PendingChange> successors(Now now, PendingChange change) {
+        List<PendingChange> successors = new ArrayList<>();
+        if (change.isTyped() && live(change) != null) {
+            for (Entry version : map.siblings(change.key, now.nanos())) {
+                PendingChange next = new PendingChange(
+                        map.key(version.keyBytes()), version.dot(), List.of(), RemovalCause.OVERWRITTEN, change.hops);
+                next.sinceNanos = change.sinceNanos;
+                successors.add(change.shareReplies(next));
+            }
+        }
+        return successors;
+    }
+
     /** The bytes of the entry, if the item is a write that exceeds a datagram; otherwise 0. */
     int longBytes(Item item) {
         return item instanceof Write write && !fits(write, payloadBytes - DELTA_OVERHEAD_BYTES)
@@ -245,7 +259,7 @@ final class DeltaItems {
         }
         PendingChange touch = PendingChange.touch(change.key, entry.dot(), change.hops);
         touch.sinceNanos = change.sinceNanos;
-        return touch;
+        return change.shareReplies(touch);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Part;
+import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -127,6 +128,7 @@ final class DeltaQueue {
     private boolean isRelay;
     /** Whether answers to writes wait for this peer. */
     private boolean isInSync = true;
+    private Runnable skipListener = () -> {};
     private long lastAckNanos;
     /** Until when the peer surely accepts a delta over TCP; {@code NEVER} before its first acknowledgement. */
     private long streamUntilNanos = Deadlines.NEVER;
@@ -190,6 +192,12 @@ final class DeltaQueue {
         return this;
     }
 
+    /** Sets who hears that replies stop waiting for the peer. */
+    DeltaQueue onSkip(Runnable listener) {
+        skipListener = listener;
+        return this;
+    }
+
     // ---- queueing
 
     /** Queues a change. Returns false if the queue was full and the change was dropped. */
@@ -215,7 +223,7 @@ final class DeltaQueue {
         }
         if ((queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong()) && !messages.hasRoomFor(change)) {
             counters.changesDropped++;
-            change.release();
+            abandon(change);
             lose(change);
             return false;
         }
@@ -333,7 +341,7 @@ final class DeltaQueue {
         return null;
     }
 
-    /** Adds the next part if it fits. One that has expired, or fits into no delta, is dropped. */
+    /** Adds the next part if it fits. For one that has expired, or fits into no delta, the entry is announced. */
     private void takePart(Now now, ByteBudget budget, List<PendingChange> told, List<Item> taken) {
         PendingPart part = parts.peek();
         Part item = part == null ? null : part.part.after(now.nanos() - part.cutNanos);
@@ -342,6 +350,9 @@ final class DeltaQueue {
             told.add(part.change);
         } else if (item != null && !taken.isEmpty()) {
             return;
+        } else if (part != null) {
+            // The peer still has to hear what the entry has replaced.
+            requeue(part.change);
         }
         parts.poll();
     }
@@ -450,6 +461,7 @@ final class DeltaQueue {
     private void fillChanges(Now now, ByteBudget budget, int frameBytes, List<PendingChange> told, List<Item> all) {
         items.begin(isSlow(), frameBytes);
         List<PendingChange> rests = new ArrayList<>(0);
+        List<PendingChange> successors = new ArrayList<>(0);
         Iterator<PendingChange> changes = messages.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
@@ -495,15 +507,19 @@ final class DeltaQueue {
             if (item != null) {
                 all.add(item);
                 sent.told = sent.entry;
-                sent.isAnnounced = item instanceof Announcement;
+                sent.isAnnounced = item instanceof Announcement || item instanceof Touch && !sent.isTouch;
                 sent.toldSince = sent.toldSince == 0 ? sequence + 1 : sent.toldSince;
                 told.add(sent);
             }
             if (removal != null) {
                 all.add(removal);
             }
-            if (item == null) {
-                sent.release();
+            if (item == null && sent.isAwaited()) {
+                if (successors.addAll(items.successors(now, sent)) || sent.entry == null) {
+                    sent.release();
+                } else {
+                    abandon(sent);
+                }
             }
         }
         for (PendingChange rest : rests) {
@@ -511,6 +527,7 @@ final class DeltaQueue {
             pending.put(rest.key, rest);
             weigh(rest);
         }
+        successors.forEach(this::requeue);
     }
 
     private boolean tryTake(ByteBudget budget, int frameBytes, Item item) {
@@ -578,10 +595,10 @@ final class DeltaQueue {
 
     private void onArrived(Now now, PendingChange change) {
         Dot announced = change.isAnnounced && (change.holdsBack() || change.isMessage()) ? change.told : null;
-        if (announced != null) {
-            fetched.onAnnounced(now, peer, change, announced);
-        } else {
+        if (announced == null) {
             change.release();
+        } else if (!fetched.tryAwait(now, peer, change, announced)) {
+            abandon(change);
         }
     }
 
@@ -747,10 +764,21 @@ final class DeltaQueue {
         return kills;
     }
 
-    /** The peer is late, or gone: no answer waits for it any more. */
-    void fallBehind() {
+    /** The peer is late, or gone: no reply waits for it any more. */
+    void skip() {
         isInSync = false;
+        skipListener.run();
+        forEachUnacknowledged(change -> counters.changesNotSynced += change.isAwaited() ? 1 : 0);
         releaseAll();
+    }
+
+    /** A change cannot be delivered. If a reply waits for it, the peer is skipped. */
+    private void abandon(PendingChange change) {
+        if (change.isAwaited()) {
+            counters.changesNotSynced++;
+            skip();
+        }
+        change.release();
     }
 
     private void releaseAll() {

@@ -44,6 +44,9 @@ final class DeltaReceiver {
         }
     }
 
+    /** How many changes this node has acknowledged without applying them. */
+    private long unappliedCount;
+
     private final OrMap map;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
@@ -124,6 +127,7 @@ final class DeltaReceiver {
         try {
             apply(now, from, item);
         } catch (RuntimeException e) {
+            unappliedCount++;
             StackTraceElement[] trace = e.getStackTrace();
             wire.report(ReplicationEvent.Kind.SET_ASIDE, item.getClass().getSimpleName() + " from " + from
                     + " could not be applied and was set aside: " + e + (trace.length == 0 ? "" : " at " + trace[0]));
@@ -163,7 +167,10 @@ final class DeltaReceiver {
         if (whole != null) {
             mergeEntry(now, from, whole.version(), whole.kills(), whole.hops());
         }
-        partial.takeOldest().forEach(missing -> onAnnouncement(now, missing.from(), missing.announcement()));
+        partial.takeOldest().forEach(missing -> {
+            unappliedCount++;
+            onAnnouncement(now, missing.from(), missing.announcement());
+        });
     }
 
     /** Only the first part of an entry says what it has replaced. If the entry is evicted before its last part arrives, the old value must not stay. */
@@ -237,6 +244,10 @@ final class DeltaReceiver {
     /** Fetches the entries whose edits have waited for too long. */
     void onWakeup(Now now) {
         earlyEdits.takeDue(now).forEach(early -> onAnnouncement(now, early.from(), early.edit().announcement()));
+    }
+
+    long unappliedCount() {
+        return unappliedCount;
     }
 
     long nextWakeupNanos() {

@@ -109,6 +109,10 @@ final class DigestExchange implements PullListener {
         ttls = comparison.newTtlCheck(awaitsPushes);
     }
 
+    boolean includesTtls() {
+        return ttls != null;
+    }
+
     int number() {
         return number;
     }

@@ -86,7 +86,7 @@ public final class DigestGossip {
         catchUp.onGossip(now, peerState, gossip);
         if (gossip.digest() == map.digest()) {
             peerState.differs = false;
-            peerState.comparedNanos = now.nanos();
+            peerState.comparisons.onEqualDigest(now, peerState.isReady());
             activePeers.onEqual(now, peerState);
             onExchangeDone(peerState, peerState.isReady());
         } else if (!regions.isCompared(peerState) && !readiness.needsExchange() && !catchUp.isAhead(peerState)) {
@@ -198,7 +198,7 @@ public final class DigestGossip {
      * all their digests.
      */
     private void spreadDigest(Now now) {
-        boolean all = requiredExchanges.isNeeded() && settings.direct(peerTable.size() + 1);
+        boolean all = requiredExchanges.isNeeded() && settings.isSmall(peerTable.size() + 1);
         (all ? peerTable.chooseRandom(peerTable.size()) : regions.chooseCompared(settings.fanout()))
                 .forEach(peerState -> send(now, peerState));
     }

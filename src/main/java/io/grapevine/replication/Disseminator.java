@@ -161,7 +161,7 @@ final class Disseminator {
         }
         Key key = map.key(CLOCK_KEY);
         for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
-            if (ActivePeers.isWaitedFor(peerState)) {
+            if (peerState.isWaitedFor()) {
                 activePeers.offerOwn(now, peerState, PendingChange.clockUpdate(key));
             }
         }

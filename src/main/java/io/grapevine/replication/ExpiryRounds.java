@@ -29,8 +29,6 @@ public final class ExpiryRounds {
     private static final int CACHE_BYTES_PER_RECORD = 512;
     /** The gossip intervals between two rounds, for each peer. So a larger cluster costs a node no more exchanges. Hash fields wait for only one. */
     private static final int INTERVALS_PER_PEER = 2;
-    /** Under heavy writes, exchanges break off after they have fetched. That is enough once this many have. */
-    private static final int MAX_BROKEN_OFF = 3;
 
     /** The most absent members that an error message names. */
     private static final int MAX_REPORTED_NAMES = 5;
@@ -220,13 +218,8 @@ public final class ExpiryRounds {
     }
 
     private void onFetched(PeerState peer, DigestExchange exchange) {
-        if (exchange.step() == DigestExchange.Step.DONE || peer.brokenOffCount >= MAX_BROKEN_OFF) {
-            boolean isFirst = peer.comparedNanos == Deadlines.NEVER;
-            peer.comparedNanos =
-                    isFirst ? peer.exchangedNanos : Deadlines.later(peer.comparedNanos, peer.exchangedNanos);
-            if (exchange.number() - earlierExchange > 0) {
-                pending.remove(peer.origin);
-            }
+        if (peer.comparisons.hasLastFetched() && exchange.number() - earlierExchange > 0) {
+            pending.remove(peer.origin);
         }
     }
 
@@ -235,7 +228,7 @@ public final class ExpiryRounds {
         // In a large cluster, the last gossip of most peers is old.
         return isRosterCurrent.getAsBoolean()
                 && (!absent.isAnyAbsent()
-                        || !settings.direct(peers.size() + 1)
+                        || !settings.isSmall(peers.size() + 1)
                         || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
     }
 

@@ -38,22 +38,24 @@ final class FetchedEntries {
         this.peerTable = peerTable;
     }
 
-    /** A peer has acknowledged the announcement of this entry. The answers that wait for the change go on when the peer has it. One that is full fetches nothing. */
-    void onAnnounced(Now now, Origin peer, PendingChange change, Dot entry) {
+    /**
+     * A peer has acknowledged the announcement of this entry. Releases the change when the peer has the entry.
+     *
+     * @return false if the peer is full and fetches nothing, or too many queries are running
+     */
+    boolean tryAwait(Now now, Origin peer, PendingChange change, Dot entry) {
         PeerState peerState = peerTable.get(peer);
         if (peerState == null || peerState.isFull()) {
-            change.release();
-            return;
+            return false;
         }
         FetchQuery next = new FetchQuery(peer, change);
         Quorum receiver = Quorum.of(2, Collections.singleton(peerState.peer().name()));
         CopyQuery query = new CopyQuery(entry, false, receiver, () -> next.isDone = true);
-        if (queries.begin(now, query)) {
-            next.query = query;
-            asked.add(next);
-        } else {
-            change.release();
+        if (!queries.begin(now, query)) {
+            return false;
         }
+        next.query = query;
+        return asked.add(next);
     }
 
     /** Whether the answer waits until the peer has fetched an entry. */

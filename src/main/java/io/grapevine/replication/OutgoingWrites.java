@@ -88,6 +88,7 @@ public final class OutgoingWrites {
             }
             disseminator.onOwnWrite(now, change);
         }
+        replication.replies().onOwnChange(now);
         afterWrite(now);
     }
 
@@ -113,6 +114,7 @@ public final class OutgoingWrites {
         if (replication.readiness().isConnected()) {
             entries.forEach(entry -> disseminator.onTouched(now, entry));
         }
+        replication.replies().onOwnChange(now);
         afterWrite(now);
     }
 
@@ -183,6 +185,7 @@ public final class OutgoingWrites {
         if (hasPeers()) {
             disseminator.shareClock(now);
         }
+        replication.replies().onOwnChange(now);
     }
 
     /** Sets who hears of versions of values that merge when they have arrived. It may write. */
@@ -251,17 +254,17 @@ public final class OutgoingWrites {
      * @param wait null if none waits
      */
     public void setSyncWait(@Nullable SyncWait wait) {
-        activePeers.setSyncWait(wait);
+        replication.replies().setCurrent(wait);
     }
 
     /** Makes writes for another reply than that of the calling thread. */
     public void withSyncWait(@Nullable SyncWait wait, Runnable writes) {
-        SyncWait before = activePeers.syncWait();
-        activePeers.setSyncWait(wait);
+        SyncWait before = replication.replies().current();
+        replication.replies().setCurrent(wait);
         try {
             writes.run();
         } finally {
-            activePeers.setSyncWait(before);
+            replication.replies().setCurrent(before);
         }
     }
 
@@ -272,6 +275,6 @@ public final class OutgoingWrites {
 
     /** Nothing is sent any more, so no reply waits for other nodes. */
     public void end() {
-        activePeers.end();
+        replication.replies().end();
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Pull;
@@ -27,6 +28,8 @@ final class PeerConnections {
     private static final long IDLE_NANOS = 2 * KEEP_ALIVE_NANOS;
     /** How long after the last attempt a write may connect to a peer again. */
     private static final long RETRY_NANOS = 1_000_000_000L;
+    /** A process that is being killed may still accept a connection, and then reset it. */
+    private static final int MAX_PROBES = 3;
     /** Every node answers it, and it asks for nothing. */
     private static final Pull KEEP_ALIVE = new Pull(0, List.of());
 
@@ -40,9 +43,8 @@ final class PeerConnections {
         private final long stream;
         private long usedNanos;
         private boolean connected;
-        private boolean alive;
-        /** Whether it replaces a connection that has just closed, and the peer has not answered over it yet. */
-        private boolean isProbe;
+        /** How many connections in a row have closed before this one, without an answer in between. */
+        private int probeCount;
 
         private int unansweredCount;
         /** Whether the peer has answered all keep-alives at some time since the last loss. */
@@ -52,7 +54,6 @@ final class PeerConnections {
             this.peer = peer;
             this.stream = stream;
             this.usedNanos = nanos;
-            this.alive = isAlive(peer);
         }
     }
 
@@ -91,7 +92,7 @@ final class PeerConnections {
         PeerConnection connection = open.get(stream);
         if (connection != null && --connection.unansweredCount == 0) {
             connection.carriesDeltas = true;
-            connection.isProbe = false;
+            connection.probeCount = 0;
         }
     }
 
@@ -114,11 +115,6 @@ final class PeerConnections {
         }
     }
 
-    /** Whether the peer's process runs or stands still, as far as is known. */
-    static boolean isAlive(PeerState peer) {
-        return peer.connection == null || peer.connection.alive;
-    }
-
     void close(PeerState peer) {
         PeerConnection latest = peer.connection;
         peer.connection = null;
@@ -137,9 +133,16 @@ final class PeerConnections {
             return;
         }
         connection.connected = true;
-        connection.alive = true;
+        connection.peer.refusedNanos = Deadlines.NEVER;
         // The first frame has to be short.
         sendKeepAlive(connection);
+    }
+
+    void onRefused(Now now, long stream) {
+        PeerConnection connection = open.get(stream);
+        if (connection != null) {
+            connection.peer.refusedNanos = Deadlines.earlier(connection.peer.refusedNanos, now.nanos());
+        }
     }
 
     void onClosed(Now now, long stream) {
@@ -148,13 +151,10 @@ final class PeerConnections {
             return;
         }
         connection.carriesDeltas = false;
-        if (now.nanos() - connection.usedNanos >= IDLE_NANOS) {
-            connection.alive = true;
-        } else if (connection.alive && !connection.isProbe) {
-            PeerConnection probe = connect(now, connection.peer);
-            probe.isProbe = true;
-        } else {
-            connection.alive = false;
+        if (now.nanos() - connection.usedNanos < IDLE_NANOS
+                && connection.probeCount < MAX_PROBES
+                && connection.peer.refusedNanos == Deadlines.NEVER) {
+            connect(now, connection.peer).probeCount = connection.probeCount + 1;
         }
     }
 }

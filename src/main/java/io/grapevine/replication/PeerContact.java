@@ -1,6 +1,5 @@
 package io.grapevine.replication;
 
-import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import java.util.Set;
@@ -15,12 +14,12 @@ public final class PeerContact {
 
     private final PeerTable peerTable;
     private final Regions regions;
-    private final ActivePeers activePeers;
+    private final ReplyWaits replies;
 
-    PeerContact(PeerTable peerTable, Regions regions, ActivePeers activePeers) {
+    PeerContact(PeerTable peerTable, Regions regions, ReplyWaits replies) {
         this.peerTable = peerTable;
         this.regions = regions;
-        this.activePeers = activePeers;
+        this.replies = replies;
     }
 
     /** How many peers are alive or suspect. */
@@ -37,7 +36,7 @@ public final class PeerContact {
         if (peer == null) {
             return false;
         }
-        boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= ActivePeers.MAX_HELD_NANOS;
+        boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= ReplyWaits.MAX_HELD_NANOS;
         return !isCutOff && (peer.answers(now) || !isSuspect);
     }
 
@@ -49,7 +48,7 @@ public final class PeerContact {
         Set<String> names = new TreeSet<>();
         int count = 0;
         for (PeerState peer : peerTable.met().toList()) {
-            boolean isCompared = peer.comparedNanos != Deadlines.NEVER && peer.comparedNanos - nanos >= 0;
+            boolean isCompared = peer.comparisons.hasFetchedSince(nanos);
             count += isCompared ? 1 : 0;
             if (isCompared || !regions.isCompared(peer)) {
                 names.add(peer.peer().name());
@@ -69,7 +68,7 @@ public final class PeerContact {
         boolean hasGivenUp = false;
         for (PeerSummary peer : regions.near()) {
             PeerState state = peer.peerStateIfAny();
-            if (state == null || ActivePeers.isWaitedFor(state)) {
+            if (state == null || state.isWaitedFor()) {
                 return false;
             }
             hasGivenUp |= isGivenUp(peer);
@@ -77,9 +76,9 @@ public final class PeerContact {
         return hasGivenUp;
     }
 
-    /** Grows just before replies stop waiting for a peer. Any thread may read it. */
-    public int giveUpCount() {
-        return activePeers.giveUpCount();
+    /** Increases whenever replies stop waiting for a peer. */
+    public int skipCount() {
+        return replies.skipCount();
     }
 
     private static boolean isGivenUp(PeerSummary peer) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerState {
 
+    /** The last datagrams of a process may arrive this long after its host has refused a connection. */
+    private static final long LAST_DATAGRAM_NANOS = 25_000_000L;
+
     final Origin origin;
     private final PeerSummary row;
     /** Changes to send to the peer. {@link ActivePeers} creates it when there is a change, and drops it when it is idle. */
@@ -24,9 +27,15 @@ final class PeerState {
 
     long toldNanos;
     long differsSinceNanos;
-    long exchangedNanos;
-    /** This node has all that the peer had at this time. */
-    long comparedNanos = Deadlines.NEVER;
+    final Comparisons comparisons = new Comparisons();
+    /** The {@linkplain SyncWait#serial serial} of the last reply that has not waited for the peer. */
+    long lastMissedWait;
+    /** Whether {@link ReplyWaits#listPeers} has promised that writes wait for the peer. */
+    boolean isListed;
+    /** Whether the peer has announced the end of its process. */
+    boolean hasStopped;
+    /** Since when its host has refused connections; {@code NEVER} if it accepts them. */
+    long refusedNanos = Deadlines.NEVER;
     /** From the peer's last gossip message, as the fields below. */
     private long liveBytes;
     private long firstSeenCount;
@@ -39,13 +48,8 @@ final class PeerState {
     private boolean hasSaidDigest;
     boolean told;
     boolean differs;
-    boolean exchanged;
-    /** Whether the peer was ready when this node's last exchange with it began. */
-    boolean wasReady;
     /** This node's last exchange with the peer found nothing new, so what differs has to be found by the peer. */
     boolean repairLeftToPeer;
-    /** How many of this node's exchanges with the peer have broken off since the last complete one. */
-    int brokenOffCount;
     /** The peer holds more than this node, which is behind, so clients should rather ask the peer ({@link CatchUp}). */
     boolean holdsMore;
     /**
@@ -92,9 +96,7 @@ final class PeerState {
     /** Marks what the peer reported as outdated. */
     void markStale() {
         gossiped = false;
-        exchanged = false;
-        wasReady = false;
-        brokenOffCount = 0;
+        comparisons.onPause();
     }
 
     PeerRecord peer() {
@@ -170,6 +172,16 @@ final class PeerState {
     /** Whether the peer has acknowledged all changes. */
     boolean isIdle() {
         return deltaQueue == null || deltaQueue.isIdle();
+    }
+
+    /** Whether replies to writes wait for this peer: it is neither loading nor lagging. */
+    boolean isWaitedFor() {
+        return !isLoading && !isSkipped();
+    }
+
+    /** Whether its process has ended. A peer that still sends datagrams is only behind a firewall. */
+    boolean hasEnded() {
+        return hasStopped || refusedNanos != Deadlines.NEVER && row.heardNanos - refusedNanos < LAST_DATAGRAM_NANOS;
     }
 
     /** Whether writes have given up waiting for the peer, and it has not caught up since. */

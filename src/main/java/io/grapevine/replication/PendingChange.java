@@ -99,17 +99,20 @@ final class PendingChange {
         PendingChange part = new PendingChange(key, entry, kills, cause, hops);
         part.told = entry;
         part.sinceNanos = sinceNanos;
+        return shareReplies(part);
+    }
+
+    /** Makes the replies that wait for this change wait for another one too, and returns that. */
+    PendingChange shareReplies(PendingChange other) {
         if (heldBack != null) {
-            heldBack.begin(sinceNanos);
-            part.holdBack(heldBack);
-            if (moreHeldBack != null) {
-                moreHeldBack.forEach(answer -> {
-                    answer.begin(sinceNanos);
-                    part.holdBack(answer);
-                });
-            }
+            heldBack.begin();
+            other.holdBack(heldBack);
         }
-        return part;
+        if (moreHeldBack != null) {
+            moreHeldBack.forEach(SyncWait::begin);
+            moreHeldBack.forEach(other::holdBack);
+        }
+        return other;
     }
 
     /** Whether an answer waits for the peer's acknowledgement. */

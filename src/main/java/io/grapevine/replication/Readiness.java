@@ -52,7 +52,7 @@ public final class Readiness {
 
     /** Records a complete exchange. Returns whether all members should be asked for their digests now. */
     boolean onExchangeDone(PeerState peerState, boolean wasReady) {
-        boolean isFirst = requiredExchanges.onExchangeDone(peerState, wasReady);
+        boolean isFirst = requiredExchanges.onExchangeDone(peerState);
         catchUp.onCompared(peerState, wasReady);
         return isFirst;
     }
@@ -75,6 +75,11 @@ public final class Readiness {
     /** Whether this node has to complete an exchange before it is ready. */
     public boolean needsExchange() {
         return requiredExchanges.isNeeded() || catchUp.isNeeded();
+    }
+
+    /** False while this node lacks entries because it is starting or full. */
+    public boolean isLoaded() {
+        return !isStarting() && !isFull();
     }
 
     boolean isReady() {

@@ -57,7 +57,7 @@ final class RepairTrigger {
             bootstrapTries++;
             bootstrap.start(now, peerState.address());
         } else {
-            antiEntropy.consider(now, peerState, urgent || settings.direct(peerTable.size() + 1) && catchUp.isUrgent(peerState));
+            antiEntropy.consider(now, peerState, urgent || settings.isSmall(peerTable.size() + 1) && catchUp.isUrgent(peerState));
         }
     }
 
@@ -74,6 +74,6 @@ final class RepairTrigger {
         // Of two exchanges that begin at the same time, one breaks off. It must not always be the one that would find what differs.
         long pauseNanos = FAR_INTERVALS * settings.intervalNanos() * (peerState.repairLeftToPeer ? 2 : 1);
         return !regions.isCompared(peerState) || now.nanos() - peerState.differsSinceNanos < FAR_WAIT_INTERVALS * settings.intervalNanos()
-                || peerState.exchanged && now.nanos() - peerState.exchangedNanos < pauseNanos;
+                || peerState.comparisons.hasBegunWithin(now, pauseNanos);
     }
 }

@@ -28,6 +28,7 @@ import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -61,6 +62,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Replication {
 
+    /** The least time between two exchanges with a peer for the sake of a lease. */
+    private static final long CATCH_UP_PAUSE_NANOS = 50_000_000L;
+
     private final ReplicationSettings settings;
     private final OrMap map;
     private final ReplicationCounters counters = new ReplicationCounters();
@@ -73,6 +77,7 @@ public final class Replication {
     private final PendingMoves moves;
     private final Disseminator disseminator;
     private final ActivePeers activePeers;
+    private final ReplyWaits replies;
     private final PeerConnections connections;
     private final IncomingDeltas deltas;
     private final DeltaReceiver deltaReceiver;
@@ -126,8 +131,9 @@ public final class Replication {
 
         RttEstimator overallRtt = new RttEstimator();
         connections = new PeerConnections(wire);
+        replies = new ReplyWaits(peerTable, regions, counters);
         activePeers =
-                new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, counters);
+                new ActivePeers(peer -> deltaQueue(peer, random.nextInt() | 3, overallRtt), connections, replies);
         disseminator = new Disseminator(settings, map, peerTable, regions, activePeers, wire, counters);
         spared = new SparedEntries(settings, map, activePeers, disseminator::sendsToAll);
         evictor = new Evictor(settings, map, peerTable, new EvictionOwners(settings::nearlyFullBytes), spared,
@@ -156,24 +162,21 @@ public final class Replication {
         CatchUp catchUp = new CatchUp(map, regions);
         readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp);
         resync = new Resync(settings, regions);
-        contact = new PeerContact(peerTable, regions, activePeers);
+        contact = new PeerContact(peerTable, regions, replies);
         WorkBudget budget = new WorkBudget();
         digestServer = new DigestServer(map, wire, payloadBytes);
         touchRepair = new TouchRepair(digestServer, disseminator, wire);
         antiEntropy = new AntiEntropy(settings, map, counters, peerTable, catchUp,
                 (number, peer, pullOnly) -> new DigestExchange(number, peer, pullOnly, touchRepair, map, wire,
                         digestServer, pulls, deltaReceiver, disseminator, budget, counters),
-                peerState -> {
-                    resync.onExchangeDone(peerState);
-                    gossip().onExchangeDone(peerState, peerState.wasReady);
-                });
+                peerState -> gossip().onExchangeDone(peerState, peerState.comparisons.wasReady()));
         antiEntropy.setAwaited(() -> readiness.needsExchange() || resync.isAwaited());
         bootstrap = new Bootstrap(map, wire, budget, counters);
         repairs = new RepairTrigger(
                 settings, map, peerTable, regions, readiness, bootstrap, antiEntropy, requiredExchanges, catchUp);
         gossip = new DigestGossip(settings, map, peerTable, regions, activePeers, readiness, requiredExchanges, catchUp,
                 repairs, backlog, wire);
-        streams = new StreamRouter(this, connections, activePeers, bootstrap, deltaReceiver, pulls, streamServer);
+        streams = new StreamRouter(this, connections, bootstrap, deltaReceiver, pulls, streamServer);
 
         expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);
         handover = new TouchHandover(map, peerTable, wire, payloadBytes);
@@ -238,13 +241,28 @@ public final class Replication {
 
     /** Another member is alive or suspect: it is new, or its record has changed. */
     public void onPeer(Now now, PeerRecord peer) {
-        if (!peerTable.contain(peer.origin())) {
+        boolean isNew = !peerTable.contain(peer.origin());
+        if (isNew) {
             expiry.onJoined(peer);
             handover.onJoined(peer.origin());
         }
         peerTable.add(now, peer, !requiredExchanges.isStarting());
+        PeerSummary summary = Objects.requireNonNull(peerTable.summary(peer.origin()));
+        if (isNew && replies.oldestNanos() != Deadlines.NEVER) {
+            replies.skip(summary.peerState());
+        } else if (peer.ready() && summary.peerStateIfAny() != null) {
+            summary.peerState().isLoading = false;
+        }
         regions.onPeers();
         gossip.activate();
+    }
+
+    /** A member has announced the end of its process. {@link #onPeerGone} follows. */
+    public void onPeerStopped(Origin origin) {
+        PeerState stopped = peerTable.get(origin);
+        if (stopped != null) {
+            stopped.hasStopped = true;
+        }
     }
 
     /** A member is dead, or has left. */
@@ -285,7 +303,7 @@ public final class Replication {
         } else if (message instanceof Gossip said) {
             if (peerState != null) {
                 boolean hasSameMembers = said.membersHash() == gossip.membersHash();
-                resync.onGossip(now, peerState, said.skipsReceiver(), hasSameMembers, said.digest() == map.digest());
+                resync.onGossip(now, peerState, said.skipsReceiver(), hasSameMembers);
                 gossip.onGossip(now, peerState, said);
             }
         } else if (message instanceof Announce announce) {
@@ -384,7 +402,7 @@ public final class Replication {
     /** The process did not run for a while, so its entries may be old. */
     public void onPause(Now now) {
         requiredExchanges.requireExchange(now, false, "stood still: the process was paused and is catching up");
-        activePeers.onPause(now);
+        replies.onPause(now);
         resync.require();
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();
@@ -447,6 +465,7 @@ public final class Replication {
         antiEntropy.advance(now);
         gossip.flush(now);
         fetched.advance(map);
+        replies.advance(now);
         if (moves.advance(now)) {
             activePeers.resumeWithheld();
         }
@@ -463,6 +482,7 @@ public final class Replication {
     public @Nullable AddressedMessage<ReplicationMessage> pollOutgoing(Now now) {
         AddressedMessage<ReplicationMessage> next = wire.pollMessage();
         next = next != null ? next : activePeers.poll(now);
+        replies.advance(now);
         next = next != null ? next : queries.poll(now);
         if (next != null) {
             map.own().onSent();
@@ -494,7 +514,33 @@ public final class Replication {
         next = Deadlines.earlier(next, drainCheck.nextWakeupNanos());
         next = Deadlines.earlier(next, evictor.nextWakeupNanos());
         next = Deadlines.earlier(next, queries.nextWakeupNanos());
+        next = Deadlines.earlier(next, replies.nextWakeupNanos());
         return Deadlines.earlier(next, activePeers.nextWakeupNanos());
+    }
+
+    // ---- the lease
+
+    /** Whether this node has all that a peer had at a time. If not, it begins an exchange as soon as it can. */
+    public boolean tryCatchUp(Now now, Origin origin, long nanos) {
+        PeerState peer = peerTable.get(origin);
+        if (peer == null) {
+            return false;
+        } else if (peer.comparisons.isProvenSince(nanos)) {
+            return true;
+        }
+        if (readiness.isReady() && !peer.comparisons.hasBegunWithin(now, CATCH_UP_PAUSE_NANOS)) {
+            antiEntropy.begin(now, peer, true);
+        }
+        return false;
+    }
+
+    /** Increases when this node drops a write that it may have acknowledged to a peer. */
+    public long lostEntryCount() {
+        return map.counts().shed() + deltaReceiver.unappliedCount();
+    }
+
+    public ReplyWaits replies() {
+        return replies;
     }
 
     // ---- stopping

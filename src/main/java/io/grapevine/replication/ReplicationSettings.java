@@ -12,10 +12,12 @@ package io.grapevine.replication;
 public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, MemoryLimits memory) {
 
     /** Up to this many members, each write is sent to every member; above, it is gossiped. */
-    public static final int MAX_DIRECT_MEMBERS = 16;
+    public static final int MAX_DIRECT_MEMBERS = 64;
+    /** Up to this many members, each node regularly compares itself with all others. */
+    private static final int MAX_SMALL_MEMBERS = 16;
 
     private static final long LEAST_QUEUE_HEAP_BYTES = 24 << 20;
-    /** With more peers than this, a queue gets no smaller: it has to hold a burst of writes, and it is rare that many peers are late at once. */
+    /** A queue has to hold a burst of writes. It is rare that over four peers, or a quarter of all, are late. */
     private static final int MOST_QUEUE_SHARES = 4;
 
     /**
@@ -35,6 +37,10 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
         return memory.eviction();
     }
 
+    boolean isSmall(int members) {
+        return members <= MAX_SMALL_MEMBERS;
+    }
+
     boolean direct(int members) {
         return members <= MAX_DIRECT_MEMBERS;
     }
@@ -44,7 +50,8 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
      * of the heap.
      */
     long queueHeapBytes(int peers) {
-        return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes() / 5) / Math.max(1, Math.min(peers, MOST_QUEUE_SHARES));
+        int shares = Math.max(Math.min(peers, MOST_QUEUE_SHARES), direct(peers + 1) ? peers / MOST_QUEUE_SHARES : 0);
+        return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes() / 5) / Math.max(1, shares);
     }
 
     /** Below this, a node is far from evicting anything. */

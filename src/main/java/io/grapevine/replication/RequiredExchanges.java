@@ -1,11 +1,8 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import java.util.Collection;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +28,6 @@ final class RequiredExchanges {
     private boolean starting;
     private long neededSinceNanos;
     private String why = "";
-    /** The members with which an exchange is complete, and whether they were ready when it began. */
-    private final SortedMap<Origin, Boolean> with = new TreeMap<>();
     private boolean metReady;
     private boolean awaitsMemberList;
     private @Nullable String apart;
@@ -50,7 +45,6 @@ final class RequiredExchanges {
         needed = true;
         neededSinceNanos = now.nanos();
         why = reason;
-        with.clear();
         metReady = false;
     }
 
@@ -87,18 +81,13 @@ final class RequiredExchanges {
     }
 
     /**
-     * An exchange with this peer is complete.
+     * A comparison with this peer is complete.
      *
-     * @param wasReady whether the peer was ready when the exchange began. Otherwise it may have learned entries meanwhile that
-     *     the exchange did not bring
-     * @return whether this was the first one with a ready member, so that the others should be asked for their digests now
+     * @return whether it was the first one with a ready member, so that the others should be asked for their digests
      */
-    boolean onExchangeDone(PeerState peerState, boolean wasReady) {
-        boolean first = needed && wasReady && !metReady;
-        if (needed) {
-            with.merge(peerState.origin, wasReady, Boolean::logicalOr);
-            metReady |= wasReady;
-        }
+    boolean onExchangeDone(PeerState peerState) {
+        boolean first = needed && !metReady && peerState.comparisons.isCompleteSince(neededSinceNanos, true);
+        metReady |= first;
         return first;
     }
 
@@ -112,12 +101,12 @@ final class RequiredExchanges {
         if (!needed) {
             return;
         }
-        boolean direct = settings.direct(peers.size() + 1);
-        boolean awaitsSilentPeers = starting && !metReady && direct;
+        boolean isSmall = settings.isSmall(peers.size() + 1);
+        boolean awaitsSilentPeers = starting && !metReady && isSmall;
         boolean anyAnswers = false;
         for (PeerSummary peer : peers) {
             anyAnswers |= peer.answers(now);
-            if ((awaitsSilentPeers || peer.answers(now)) && needsExchange(peer, direct)) {
+            if ((awaitsSilentPeers || peer.answers(now)) && needsExchange(peer, isSmall)) {
                 return;
             }
         }
@@ -137,19 +126,19 @@ final class RequiredExchanges {
         }
     }
 
-    private boolean needsExchange(PeerSummary peer, boolean direct) {
-        Boolean wasReady = with.get(peer.origin);
+    private boolean needsExchange(PeerSummary peer, boolean isSmall) {
+        PeerState peerState = peer.peerStateIfAny();
         // A peer that became ready after the exchange may have learned entries that this node lacks. So that exchange is not enough.
-        if (wasReady != null && (wasReady || !peer.ready)) {
+        if (peerState != null && peerState.comparisons.isCompleteSince(neededSinceNanos, peer.ready)) {
             return false;
         }
-        return !metReady || !isGivenUp(peer) && (peer.ready && direct || hasSeenMore(peer));
+        return !metReady || !isGivenUp(peer) && (peer.ready && isSmall || hasSeenMore(peer));
     }
 
     /** Whether nobody waits for a member any longer, because so many exchanges with it have broken off. */
     static boolean isGivenUp(PeerSummary peer) {
         PeerState peerState = peer.peerStateIfAny();
-        return peerState != null && peerState.brokenOffCount >= MAX_BROKEN_OFF;
+        return peerState != null && peerState.comparisons.brokenOffCount() >= MAX_BROKEN_OFF;
     }
 
     /** Whether the peer had seen more writes when it first answered than this node has seen by now. */

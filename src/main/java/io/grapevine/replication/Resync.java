@@ -3,17 +3,15 @@ package io.grapevine.replication;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
- * Finds out when a node that was paused or isolated has the writes that it missed. It only observes gossip and
- * anti-entropy, and starts neither.
+ * Estimates when a node without a lease has the writes that it missed during a pause or a partition. It only observes
+ * gossip and anti-entropy, and starts neither.
  *
  * <p>Equal digests alone are not enough: a peer that has declared this node dead does not send it the next write, and
  * one that has given up on it does not wait for it. So a comparison counts only if the peer has reported before that it
- * has the same member table, and does not skip this node. Where writes wait for the peers, the node needs a comparison
+ * has the same member table, and does not skip this node. In a small region, the node needs a comparison
  * with each ready peer of its region. In a larger region, any ready peer is enough.
  */
 public final class Resync {
@@ -23,7 +21,6 @@ public final class Resync {
     /** When each peer first reported the same member table as this node's, and did not skip it. */
     private final Map<Origin, Long> agreedNanos = new TreeMap<>();
 
-    private final Set<Origin> compared = new TreeSet<>();
     /** The exchanges with each peer that broke off during the isolation, and so are no reason to give up on it. */
     private final Map<Origin, Integer> brokenOffBefore = new TreeMap<>();
 
@@ -41,26 +38,19 @@ public final class Resync {
         isNeeded = true;
         brokenOffBefore.clear();
         agreedNanos.clear();
-        compared.clear();
     }
 
-    void onGossip(Now now, PeerState peer, boolean skipsThisNode, boolean hasSameMembers, boolean hasSameDigest) {
+    void onGossip(Now now, PeerState peer, boolean skipsThisNode, boolean hasSameMembers) {
         if (skipsThisNode) {
             agreedNanos.remove(peer.origin);
-            compared.remove(peer.origin);
-        } else if (isNeeded && (hasSameMembers || !isDirect())) {
+        } else if (isNeeded && (hasSameMembers || !isSmall())) {
             agreedNanos.putIfAbsent(peer.origin, now.nanos());
-            if (hasSameDigest) {
-                compared.add(peer.origin);
-            }
         }
     }
 
-    void onExchangeDone(PeerState peer) {
+    private boolean isCompared(PeerSummary peer) {
         Long agreed = agreedNanos.get(peer.origin);
-        if (agreed != null && peer.exchangedNanos - agreed >= 0) {
-            compared.add(peer.origin);
-        }
+        return agreed != null && peer.peerState().comparisons.isCompleteSince(agreed, false);
     }
 
     /** Ends the resync if the comparisons are complete. Takes time in proportion to the number of peers. */
@@ -72,16 +62,15 @@ public final class Resync {
         int done = 0;
         int missing = 0;
         for (PeerSummary peer : regions.near()) {
-            if (peer.ready && compared.contains(peer.origin)) {
+            if (peer.ready && isCompared(peer)) {
                 done++;
             } else if (peer.ready && !isGivenUp(peer)) {
                 missing++;
             }
         }
-        if (missing == 0 || done > 0 && !isDirect()) {
+        if (missing == 0 || done > 0 && !isSmall()) {
             isNeeded = false;
             agreedNanos.clear();
-            compared.clear();
         }
     }
 
@@ -96,11 +85,11 @@ public final class Resync {
 
     private boolean isGivenUp(PeerSummary peer) {
         PeerState state = peer.peerStateIfAny();
-        int count = state == null ? 0 : state.brokenOffCount;
+        int count = state == null ? 0 : state.comparisons.brokenOffCount();
         return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= RequiredExchanges.MAX_BROKEN_OFF;
     }
 
-    private boolean isDirect() {
-        return settings.direct(regions.nearCount() + 1);
+    private boolean isSmall() {
+        return settings.isSmall(regions.nearCount() + 1);
     }
 }

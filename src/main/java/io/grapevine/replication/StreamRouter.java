@@ -12,7 +12,6 @@ public final class StreamRouter {
 
     private final Replication replication;
     private final PeerConnections connections;
-    private final ActivePeers activePeers;
     private final Bootstrap bootstrap;
     private final DeltaReceiver deltaReceiver;
     private final PullClient pulls;
@@ -21,14 +20,12 @@ public final class StreamRouter {
     StreamRouter(
             Replication replication,
             PeerConnections connections,
-            ActivePeers activePeers,
             Bootstrap bootstrap,
             DeltaReceiver deltaReceiver,
             PullClient pulls,
             StreamServer streamServer) {
         this.replication = replication;
         this.connections = connections;
-        this.activePeers = activePeers;
         this.bootstrap = bootstrap;
         this.deltaReceiver = deltaReceiver;
         this.pulls = pulls;
@@ -79,10 +76,15 @@ public final class StreamRouter {
         replication.runPending(now);
     }
 
+    /** No process listens at the other end. {@link #onClosed} follows. */
+    public void onRefused(Now now, long stream) {
+        connections.onRefused(now, stream);
+    }
+
     public void onClosed(Now now, long stream) {
         if (connections.owns(stream)) {
             connections.onClosed(now, stream);
-            activePeers.onConnectionEnded(now);
+            replication.replies().onConnectionEnded(now);
         } else if (bootstrap.owns(stream)) {
             bootstrap.onClosed();
         } else if (pulls.owns(stream)) {

@@ -1,47 +1,55 @@
 package io.grapevine.replication;
 
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the answer to one or several writes of a thread waits for: until all peers {@linkplain DeltaQueue#isInSync in sync} have acknowledged them, so that every
- * node shows what was answered.
+ * What the reply to one or several writes of a thread waits for. {@link ReplyWaits} completes it.
  *
- * <p>{@link #begin} and {@link #end} are called under the node's lock, {@link #whenDone} by the thread that wrote.
+ * <p>The public methods are for the thread that wrote. The others are called under the node's lock.
  */
 public final class SyncWait {
 
     private final AtomicReference<@Nullable Runnable> listener = new AtomicReference<>();
     /** How many changes the peers have not acknowledged. */
     private int missing;
+
     private long sinceNanos;
-    private boolean used;
+    private long serial;
+    private @Nullable Queue<SyncWait> whenDelivered;
+    private volatile boolean isUnconfirmed;
     private volatile boolean done = true;
 
-    /** A change has to be acknowledged. Returns whether it is the only one. */
-    boolean begin(long nanos) {
-        if (missing++ > 0) {
-            return false;
-        }
-        sinceNanos = nanos;
-        used = true;
+    /** @param whenDelivered gets this wait when no change is missing any more */
+    void start(long nanos, long serial, Queue<SyncWait> whenDelivered) {
+        this.sinceNanos = nanos;
+        this.serial = serial;
+        this.whenDelivered = whenDelivered;
         done = false;
-        return true;
     }
 
-    /** A change was acknowledged, or nobody waits for it any more. */
+    /** A change has to be acknowledged. */
+    void begin() {
+        missing++;
+    }
+
+    /** A change was acknowledged, or its peer is skipped. */
     void end() {
-        if (--missing == 0) {
-            complete();
+        if (--missing == 0 && !done) {
+            Objects.requireNonNull(whenDelivered).add(this);
         }
     }
 
-    /** It has waited for too long, for whatever reason. */
-    void giveUp() {
-        complete();
+    boolean isDelivered() {
+        return missing == 0;
     }
 
-    private void complete() {
+    void complete(boolean isConfirmed) {
+        if (!isConfirmed) {
+            isUnconfirmed = true;
+        }
         done = true;
         Runnable waiting = listener.getAndSet(null);
         if (waiting != null) {
@@ -59,19 +67,29 @@ public final class SyncWait {
         return sinceNanos;
     }
 
-    /** Whether a change was ever waited for. To be asked by the thread that wrote. */
+    /** Numbers the waits in the order of their starts. */
+    long serial() {
+        return serial;
+    }
+
+    /** Whether a change was ever waited for. */
     public boolean isUsed() {
-        return used;
+        return whenDelivered != null;
     }
 
     public boolean isDone() {
         return done;
     }
 
+    /** Whether a fresh node may lack one of the writes, so that their replies need the stale mark. */
+    public boolean isUnconfirmed() {
+        return isUnconfirmed;
+    }
+
     /**
-     * Has {@code then} run when the writes are acknowledged. It may run under the node's lock, so it only wakes somebody.
+     * Has {@code then} run when the reply may leave. It may run under the node's lock, so it must not block.
      *
-     * @return false if they are already, and {@code then} will not run
+     * @return false if the reply may leave already, and {@code then} will not run
      */
     public boolean whenDone(Runnable then) {
         listener.set(then);

@@ -10,7 +10,7 @@ import io.grapevine.crdt.Entry;
 final class WriteWindow {
 
     /** Longer than an answer waits for peers, so an entry is still in the window when its client gets the answer. */
-    static final long GENERATION_NANOS = 2 * ActivePeers.MAX_HELD_NANOS;
+    static final long GENERATION_NANOS = 2 * ReplyWaits.MAX_HELD_NANOS;
 
     private long generationBytes;
     /** Entries with a higher timestamp are in the window. */

@@ -55,6 +55,19 @@ public final class RosterView {
         return gossip.hasMerged(peer);
     }
 
+    public Seats seats() {
+        return new Seats(gossip.roster().seated());
+    }
+
+    /** The seats of this node's region. Regions count only if this node and all seats have one. */
+    public Seats regionSeats() {
+        String region = membership.self().region();
+        List<Row> all = gossip.roster().seated();
+        return region == null || all.stream().anyMatch(row -> row.status().region().isEmpty())
+                ? new Seats(all)
+                : new Seats(all.stream().filter(row -> row.status().region().equals(region)).toList());
+    }
+
     public Quorum majority() {
         return majorityOf(() -> gossip.roster().seated());
     }

@@ -15,7 +15,7 @@ final class Classes {
 
     /** The deterministic packages: time, randomness and bytes are arguments, and the same inputs always give the same result. */
     static final List<String> CORE = List.of("base", "jsonpath", "types", "store", "crdt",
-            "protocol", "membership", "replication", "roster", "atomic", "node");
+            "protocol", "membership", "replication", "roster", "lease", "atomic", "node");
 
     /** Packages that may use the driver and everything below it, but not each other. */
     static final List<String> SHELL_BESIDE_EACH_OTHER = List.of("http", "redis", "udp", "tcp", "disk", "discovery", "metrics");

@@ -71,10 +71,11 @@ class LayersTest {
         MAY_USE.put("membership", Set.of("protocol", "crdt", "store", "base"));
         MAY_USE.put("replication", Set.of("protocol", "crdt", "store", "base"));
         MAY_USE.put("roster", Set.of("membership", "protocol", "crdt", "store", "base"));
+        MAY_USE.put("lease", Set.of("roster", "membership", "replication", "protocol", "crdt", "base"));
         MAY_USE.put("atomic", Set.of("base"));
-        MAY_USE.put("node", Set.of("roster", "membership", "replication", "atomic", "protocol", "crdt",
+        MAY_USE.put("node", Set.of("lease", "roster", "membership", "replication", "atomic", "protocol", "crdt",
                 "store", "types", "base"));
-        Set<String> core = Set.of("node", "roster", "membership", "replication", "atomic", "protocol", "crdt",
+        Set<String> core = Set.of("node", "lease", "roster", "membership", "replication", "atomic", "protocol", "crdt",
                 "store", "types", "base");
         MAY_USE.put("driver", core);
         MAY_USE.put("sim", core);

@@ -150,6 +150,14 @@ public final class RandomMessages {
             case STREAM_END -> new StreamEnd(count());
             case STREAM_REFUSED -> new StreamRefused(text(0, 100));
             case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
+            case LEASE_REQUEST -> {
+                List<Long> runs = random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList();
+                yield new LeaseMessage.Request(random.nextLong(), random.nextInt(65_536), random.nextInt(65_536),
+                        random.nextBoolean(), runs, runs.subList(0, runs.size() / 2), runs.subList(0, runs.size() / 3));
+            }
+            case LEASE_REPLY -> new LeaseMessage.Reply(random.nextLong(1L << 48), random.nextLong(),
+                    random.nextInt(65_536), random.nextInt(), random.nextLong(), random.nextBoolean(),
+                    random.nextBoolean());
             case ROSTER -> {
                 RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(4)];
                 byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300) : 0];

@@ -117,6 +117,9 @@ final class Samples {
             case STREAM_END -> new StreamEnd(100_000);
             case STREAM_REFUSED -> new StreamRefused("not ready");
             case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
+            case LEASE_REQUEST -> new LeaseMessage.Request(
+                    7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));
+            case LEASE_REPLY -> new LeaseMessage.Reply(0xfedc_ba98_7654L, 7, 750, 2, -5, true, false);
             case ROSTER -> new RosterMessage(RosterMessage.Type.STATE, 0xfedc_ba98_7654L, ByteBuffer.allocate(4));
             case PATH -> new PathMessage(PathMessage.Type.PROBE, 5);
         };

@@ -41,6 +41,11 @@ final class RequiredExchangesTest {
         return comparisons.isNeeded();
     }
 
+    private void compare(PeerSummary peer, boolean wasReady) {
+        peer.peerState().comparisons.onEqualDigest(NOW, wasReady);
+        comparisons.onExchangeDone(peer.peerState());
+    }
+
     @Test
     void withNoSeedButItselfItIsReadyAtOnce() {
         assertThat(needed(NOW, true, true)).isFalse();
@@ -59,7 +64,7 @@ final class RequiredExchangesTest {
     @Test
     void oneExchangeWithTheOnlyReadyMemberIsEnough() {
         PeerSummary ready = peer(2, true, NOW);
-        comparisons.onExchangeDone(ready.peerState(), true);
+        compare(ready, true);
         assertThat(needed(NOW, false, false, ready, peer(3, false, NOW))).isFalse();
     }
 
@@ -68,7 +73,7 @@ final class RequiredExchangesTest {
     void allReadyMembersThatAnswerAreNeeded() {
         PeerSummary one = peer(2, true, NOW);
         PeerSummary two = peer(3, true, NOW);
-        comparisons.onExchangeDone(one.peerState(), true);
+        compare(one, true);
         assertThat(needed(NOW, true, false, one, two)).isTrue();
         assertThat(needed(NOW.plusNanos(3 * SECOND), true, false, one, two)).isFalse();
         assertThat(two.needsExchange).as("it counts when it answers again").isTrue();
@@ -78,7 +83,7 @@ final class RequiredExchangesTest {
     void aMemberThatIsNotReadyIsNeededIfItHasSeenMore() {
         PeerSummary ready = peer(2, true, NOW);
         PeerSummary other = peer(3, false, NOW);
-        comparisons.onExchangeDone(ready.peerState(), true);
+        compare(ready, true);
         says(other, false, 1);
         assertThat(needed(NOW, true, false, ready, other)).isTrue();
         side.put("k", "v");
@@ -90,10 +95,12 @@ final class RequiredExchangesTest {
     void aMemberWhoseExchangesBreakOffIsNotWaitedForForever() {
         PeerSummary one = peer(2, true, NOW);
         PeerSummary two = peer(3, true, NOW);
-        comparisons.onExchangeDone(one.peerState(), true);
-        two.peerState().brokenOffCount = RequiredExchanges.MAX_BROKEN_OFF - 1;
+        compare(one, true);
+        for (int count = 1; count < RequiredExchanges.MAX_BROKEN_OFF; count++) {
+            two.peerState().comparisons.onBrokenOff(false);
+        }
         assertThat(needed(NOW, true, false, one, two)).isTrue();
-        two.peerState().brokenOffCount++;
+        two.peerState().comparisons.onBrokenOff(false);
         assertThat(needed(NOW, true, false, one, two)).isFalse();
         assertThat(two.needsExchange).isTrue();
     }
@@ -102,10 +109,10 @@ final class RequiredExchangesTest {
     void inALargeClusterOnlyMembersThatHaveSeenMoreAreNeeded() {
         PeerSummary[] peers = IntStream.range(2, 22).mapToObj(number -> peer(number, true, NOW)).toArray(PeerSummary[]::new);
         assertThat(needed(NOW, true, false, peers)).isTrue();
-        comparisons.onExchangeDone(peers[0].peerState(), true);
+        compare(peers[0], true);
         says(peers[7], true, 1);
         assertThat(needed(NOW, true, false, peers)).isTrue();
-        comparisons.onExchangeDone(peers[7].peerState(), true);
+        compare(peers[7], true);
         assertThat(needed(NOW, true, false, peers)).isFalse();
     }
 
@@ -113,9 +120,9 @@ final class RequiredExchangesTest {
     @Test
     void aComparisonThatBeganBeforeTheOtherWasReadyIsNotEnough() {
         PeerSummary other = peer(2, true, NOW);
-        comparisons.onExchangeDone(other.peerState(), false);
+        compare(other, false);
         assertThat(needed(NOW, true, false, other)).isTrue();
-        comparisons.onExchangeDone(other.peerState(), true);
+        compare(other, true);
         assertThat(needed(NOW, true, false, other)).isFalse();
     }
 
@@ -130,9 +137,9 @@ final class RequiredExchangesTest {
         PeerSummary one = peer(2, false, NOW);
         PeerSummary two = peer(3, false, NOW);
         assertThat(needed(NOW, true, false, one, two)).isTrue();
-        comparisons.onExchangeDone(one.peerState(), one.ready);
+        compare(one, one.ready);
         assertThat(needed(NOW, true, false, one, two)).isTrue();
-        comparisons.onExchangeDone(two.peerState(), two.ready);
+        compare(two, two.ready);
         assertThat(needed(NOW, true, false, one, two)).isFalse();
     }
 
@@ -141,7 +148,7 @@ final class RequiredExchangesTest {
         Now late = NOW.plusNanos(60 * SECOND);
         PeerSummary answers = peer(2, false, late);
         PeerSummary silent = peer(3, false, NOW);
-        comparisons.onExchangeDone(answers.peerState(), answers.ready);
+        compare(answers, answers.ready);
         assertThat(needed(late, true, false, answers, silent)).isTrue();
         assertThat(needed(late, true, false, answers)).isFalse();
     }
@@ -149,7 +156,7 @@ final class RequiredExchangesTest {
     @Test
     void seedsThatDoNotAnswerAreWaitedForUntilTheTimeoutToJoin() {
         PeerSummary one = peer(2, false, NOW.plusNanos(9 * SECOND));
-        comparisons.onExchangeDone(one.peerState(), one.ready);
+        compare(one, one.ready);
         assertThat(needed(NOW.plusNanos(9 * SECOND), false, false, one)).isTrue();
         assertThat(needed(NOW.plusNanos(10 * SECOND), false, false, one)).isFalse();
     }
@@ -165,12 +172,12 @@ final class RequiredExchangesTest {
     void aMemberThatBecameReadyLaterNeedsAnotherExchange() {
         PeerSummary other = peer(2, false, NOW);
         PeerSummary third = peer(3, true, NOW);
-        comparisons.onExchangeDone(other.peerState(), other.ready);
+        compare(other, other.ready);
         says(other, true);
         assertThat(needed(NOW, true, false, other, third)).isTrue();
         assertThat(needed(NOW, true, false, third, other)).isTrue();
         assertThat(needed(NOW, true, false, other)).isTrue();
-        comparisons.onExchangeDone(other.peerState(), other.ready);
+        compare(other, other.ready);
         assertThat(needed(NOW, true, false, other)).isFalse();
     }
 
@@ -180,7 +187,7 @@ final class RequiredExchangesTest {
         comparisons.requireExchange(NOW, false, "stood still");
         PeerSummary one = peer(2, true, NOW);
         assertThat(needed(NOW, true, false, one)).isTrue();
-        comparisons.onExchangeDone(one.peerState(), one.ready);
+        compare(one, one.ready);
         assertThat(needed(NOW, true, false, one)).isFalse();
     }
 

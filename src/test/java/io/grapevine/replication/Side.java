@@ -78,7 +78,8 @@ final class Side {
         peerTable = new PeerTable(random);
         moves = new PendingMoves(map, peerTable, new CopyQueries(peerTable));
         regions = new Regions(map, peerTable, NOW);
-        talks = new ActivePeers(this::deltaQueue, new PeerConnections(wire), counters);
+        talks = new ActivePeers(this::deltaQueue, new PeerConnections(wire),
+                new ReplyWaits(peerTable, regions, counters));
         replaced = new ReplacedEntries(payloadBytes);
         replacedLarge = new ReplacedLargeEntries(1 << 30);
         disseminator = new Disseminator(settings, map, peerTable, regions, talks, wire, counters);

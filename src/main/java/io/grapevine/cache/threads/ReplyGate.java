@@ -26,6 +26,8 @@ public final class ReplyGate {
 
     /** How often a blocked thread checks that the node still runs. */
     private static final long CHECK_NANOS = 100_000_000;
+    /** Longer than the longest {@linkplain NodeDriver#writeDelayNanos delay} of a reply. */
+    private static final long MARK_NANOS = 300_000_000;
 
     private final NodeDriver driver;
     private final boolean syncsWrites;
@@ -147,14 +149,19 @@ public final class ReplyGate {
             if (written != null) {
                 List<Runnable> group = new ArrayList<>();
                 held = group;
-                wait = written.whenDone(() -> eventLoop.execute(() -> release(group))) ? written : null;
+                wait = written;
+                written.whenDone(() -> eventLoop.execute(() -> release(written, group)));
             }
-            return join(() -> {
-                        if (!delay(release)) {
-                            release.run();
-                        }
-                    })
-                    || delay(release);
+            boolean isHeld = join(() -> {
+                if (!delay(release)) {
+                    release.run();
+                }
+            });
+            if (!isHeld && wait != null) {
+                markIfUnconfirmed(wait);
+                wait = null;
+            }
+            return isHeld || delay(release);
         }
 
         /** As {@link #hold}, for a write that enough members are known to have. */
@@ -176,10 +183,19 @@ public final class ReplyGate {
             return wait != null && !wait.isDone() && held.add(task);
         }
 
-        /** The replies have to tell whether their writes gave up on the peers. */
-        private void release(List<Runnable> group) {
-            driver.awaitStaleness();
+        private void release(SyncWait written, List<Runnable> group) {
+            markIfUnconfirmed(written);
+            if (wait == written) {
+                wait = null;
+            }
             runAll(group);
+        }
+
+        /** The mark ends by a task on this event loop, which runs after the replies, however late they are. */
+        private void markIfUnconfirmed(SyncWait written) {
+            if (written.isUnconfirmed()) {
+                eventLoop.schedule(driver.staleness().markWrites(), MARK_NANOS, TimeUnit.NANOSECONDS);
+            }
         }
 
         /** If one task fails, the others still run. */

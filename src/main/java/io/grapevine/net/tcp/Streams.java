@@ -17,6 +17,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.net.ConnectException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -208,6 +209,11 @@ public final class Streams implements StreamTransport {
                 if (connected.succeeded()) {
                     connected.result().close();
                 }
+            } else if (connected.failed() && isRefusal(connected.cause())) {
+                counters.openFailures.increment();
+                forget(stream);
+                stream.abort();
+                node.onStreamRefused(number);
             } else if (connected.failed()) {
                 counters.openFailures.increment();
                 end(stream);
@@ -217,6 +223,11 @@ public final class Streams implements StreamTransport {
                 node.onStreamWritable(number);
             }
         });
+    }
+
+    /** Only the message tells a refusal from a timeout or a missing route. A translated one counts as those do. */
+    private static boolean isRefusal(Throwable failure) {
+        return failure instanceof ConnectException && String.valueOf(failure.getMessage()).contains("refused");
     }
 
     private void onAccepted(NetSocket socket) {

@@ -25,6 +25,10 @@ final class Connections {
         void onWritable(ProcessRun run, long stream);
 
         void onClosed(ProcessRun run, long stream);
+
+        default void onRefused(ProcessRun run, long stream) {
+            onClosed(run, stream);
+        }
     }
 
     /** One side of a connection, with the frames that it is sending. */
@@ -101,7 +105,7 @@ final class Connections {
         }
         @Nullable ProcessRun to = host.run;
         if (to == null || !to.up) {
-            agenda.in(network.delayNanos(host, mine.run.host), () -> ended(mine));
+            agenda.in(network.delayNanos(host, mine.run.host), () -> ended(mine, process::onRefused));
             return;
         }
         End theirs = new End(to, to.nextAccepted);
@@ -157,6 +161,10 @@ final class Connections {
     }
 
     private void ended(End end) {
+        ended(end, process::onClosed);
+    }
+
+    private void ended(End end, BiConsumer<ProcessRun, Long> notice) {
         if (end.closed) {
             return;
         }
@@ -164,7 +172,7 @@ final class Connections {
         end.items.clear();
         run(end, (run, stream) -> {
             run.streams.remove(stream);
-            process.onClosed(run, stream);
+            notice.accept(run, stream);
         });
     }
 

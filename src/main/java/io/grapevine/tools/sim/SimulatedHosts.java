@@ -325,6 +325,11 @@ final class SimulatedHosts implements Connections.Receiver {
         input(run, null, 0, (n, now) -> n.onStreamClosed(now, stream));
     }
 
+    @Override
+    public void onRefused(ProcessRun run, long stream) {
+        input(run, null, 0, (n, now) -> n.onStreamRefused(now, stream));
+    }
+
     /** Runs the action now, or when the pause of the process ends. Does nothing if the process has ended. */
     void whenAwake(ProcessRun run, Consumer<ProcessRun> action) {
         if (!run.up) {

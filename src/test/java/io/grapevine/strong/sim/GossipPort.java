@@ -148,7 +148,10 @@ final class GossipPort implements DatagramTransport, StreamTransport {
             outgoing.send(0, () -> {
                 NodeProcess listener = peer.process();
                 if (listener == null) {
-                    onReset();
+                    whileOpen(() -> {
+                        close();
+                        driver.onStreamRefused(number);
+                    });
                 } else {
                     Stream accepted = listener.gossip().accept(this, machine);
                     otherEnd = accepted;

@@ -76,7 +76,7 @@ final class MajorityJudge {
         return DETECTION_NANOS_PER_PEER * (deployment.cluster.machines.size() - 1);
     }
 
-    /** Looks at readiness and stale marks, which causes no traffic. */
+    /** Looks at readiness and stale marks. */
     void observe() {
         writes.update();
         checkOneMajority(List.of());

@@ -42,10 +42,7 @@ final class MembershipRun {
 
     void start(List<Machine> machines) {
         deployment.note("starts " + machines);
-        for (Machine machine : machines) {
-            machine.start();
-            processOf(machine).driver().trackStaleness();
-        }
+        machines.forEach(Machine::start);
         simulator.run(MILLI);
     }
 

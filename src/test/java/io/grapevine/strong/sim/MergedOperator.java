@@ -164,7 +164,6 @@ final class MergedOperator {
     }
 
     private void cut(Machine away) {
-        processOf(away).driver().trackStaleness();
         long cutNanos = simulator.nanos();
         cutOff(away);
         boolean movesClock = movesClocks && simulator.chance(0.5);
@@ -205,7 +204,6 @@ final class MergedOperator {
 
     private void pause(Machine away) {
         NodeProcess node = processOf(away);
-        node.driver().trackStaleness();
         run.faults.pause(node, simulator.duration(2 * SECOND, LONGEST_FAULT_NANOS));
         simulator.after(node.pausedUntilNanos() - simulator.nanos() - 1, () -> checkStaleUntilCaughtUp(node));
         write(running(), node.pausedUntilNanos() - simulator.nanos() + SECOND, 60);
@@ -314,6 +312,7 @@ final class MergedOperator {
     }
 
     private static boolean isStale(NodeProcess node) {
+        node.driver().staleness().isSettling(node.driver().nanos());
         return node.driver().staleness().at(node.driver().nanos()).isStale();
     }
 

@@ -20,7 +20,7 @@ final class Network {
     private static final int MAX_DELAY_FACTOR = 30;
 
     private final Simulator simulator;
-    private final long latencyNanos;
+    private long latencyNanos;
     private final List<Cut> cuts = new ArrayList<>();
     /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
     private double roughness;
@@ -38,6 +38,10 @@ final class Network {
     /** Both protocols, TCP alone or UDP alone. */
     static Set<Protocol> anyProtocols(Simulator simulator) {
         return simulator.chance(0.5) ? EnumSet.allOf(Protocol.class) : EnumSet.of(simulator.chance(0.7) ? Protocol.TCP : Protocol.UDP);
+    }
+
+    void setLatency(long nanos) {
+        latencyNanos = nanos;
     }
 
     void setRoughness(double share) {

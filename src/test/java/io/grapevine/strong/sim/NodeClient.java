@@ -11,12 +11,14 @@ import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.driver.StalenessView;
 import io.grapevine.node.Node;
 import io.grapevine.node.Readiness;
 import io.grapevine.node.Staleness;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** What a user can ask of one running node, through the calls that the HTTP routes and the Java API share. */
@@ -40,8 +42,14 @@ final class NodeClient {
         return new NodeClient(Objects.requireNonNull(machine.process(), machine.name));
     }
 
-    /** Whether replies lack the stale mark. */
+    /** Whether the reply to a request lacks the stale mark. The request may wait a moment. */
     boolean isFresh() {
+        StalenessView view = node.driver().staleness();
+        if (view.isSettling(cache.nanos())) {
+            AtomicBoolean isSettled = new AtomicBoolean();
+            node.driver().whenSettled(() -> isSettled.set(true));
+            node.simulator().runUntil(isSettled::get, 5 * Simulator.SECOND);
+        }
         return !staleness().isStale();
     }
 

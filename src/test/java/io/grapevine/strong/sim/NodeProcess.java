@@ -98,6 +98,7 @@ final class NodeProcess {
         StrongKeys.of(cache).setService(strong);
         this.redis = new SocketlessPort(new RedisService(cache, new Cluster(driver, true), "1.0.0", null, new ClientCounts()), eventLoops);
         driver.addEventListener(this::onEvent);
+        driver.trackStaleness();
     }
 
     private NodeSettings settings() {
@@ -265,6 +266,10 @@ final class NodeProcess {
 
     Machine machine() {
         return machine;
+    }
+
+    Simulator simulator() {
+        return simulator;
     }
 
     NodeDriver driver() {

@@ -12,8 +12,8 @@ import java.util.function.LongFunction;
 
 /**
  * Runs a range of seeds in one JVM, goes on after violations, and prints a line for each of them. The arguments are
- * {@code operator}, {@code merged}, {@code clocks}, {@code cuts}, {@code members} or {@code plans}, the first seed, and
- * the number of seeds. Without that number, it replays one seed and prints its whole trace.
+ * {@code operator}, {@code merged}, {@code clocks}, {@code cuts}, {@code members}, {@code fresh} or {@code plans}, the
+ * first seed, and the number of seeds. Without that number, it replays one seed and prints its whole trace.
  */
 public final class SeedSweep {
 
@@ -23,8 +23,9 @@ public final class SeedSweep {
 
     public static void main(String[] arguments) {
         if (arguments.length < 2
-                || !List.of("operator", "merged", "clocks", "cuts", "members", "plans").contains(arguments[0])) {
-            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|members|plans FIRST_SEED [SEED_COUNT]");
+                || !List.of("operator", "merged", "clocks", "cuts", "members", "fresh", "plans")
+                        .contains(arguments[0])) {
+            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|members|fresh|plans FIRST_SEED [SEED_COUNT]");
             System.exit(2);
         }
         LongFunction<Result> simulation = switch (arguments[0]) {
@@ -33,6 +34,7 @@ public final class SeedSweep {
             case "clocks" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithOneWrongClock);
             case "cuts" -> seed -> StrongSimulation.run(seed, MergedOperator::runWithRestartsDuringCuts);
             case "members" -> seed -> StrongSimulation.run(seed, MembershipOperator::run);
+            case "fresh" -> seed -> StrongSimulation.run(seed, FreshnessOperator::run);
             default -> seed -> StrongSimulation.run(seed, RandomOperator::run);
         };
         long first = Long.parseLong(arguments[1]);

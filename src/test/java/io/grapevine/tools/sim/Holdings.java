@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 final class Holdings {
 
     private static final Set<String> PACKAGES =
-            Set.of("io.grapevine.node", "io.grapevine.replication", "io.grapevine.membership", "io.grapevine.roster");
+            Set.of("io.grapevine.node", "io.grapevine.replication", "io.grapevine.membership", "io.grapevine.roster",
+                    "io.grapevine.lease");
 
     private static final Map<Class<?>, Field[]> FIELDS = new ConcurrentHashMap<>();
 

@@ -1,0 +1,119 @@
+package io.grapevine.lease;
+
+import io.grapevine.base.Now;
+import io.grapevine.membership.Membership;
+import io.grapevine.protocol.LeaseMessage;
+import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.roster.Roster;
+import io.grapevine.roster.RosterView;
+import io.grapevine.roster.Seats;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The members and seats of this node's region, among which the lease holds. */
+final class LeaseGroup {
+
+    static final long LEASE_NANOS = 750_000_000L;
+    /** The longest lease, on the slowest links. */
+    static final long MAX_LEASE_NANOS = 2 * LEASE_NANOS;
+    /** The usual times have room for shorter round trips. */
+    private static final long MIN_STRETCH_NANOS = 25_000_000L;
+
+    private record Replaced(Seats seats, long untilNanos) {}
+
+    private final Membership membership;
+    private final RosterView roster;
+    /** The earlier seats under which leases may still run, the oldest first. */
+    private final ArrayDeque<Replaced> replaced = new ArrayDeque<>();
+
+    private @Nullable Roster counted;
+    private Seats seats = Seats.NONE;
+    private Seats allSeats = Seats.NONE;
+    private List<MemberRecord> peers = List.of();
+    private boolean isSupported;
+    private boolean isAlone;
+
+    LeaseGroup(Membership membership, RosterView roster) {
+        this.membership = membership;
+        this.roster = roster;
+    }
+
+    void onMembersChanged() {
+        counted = null;
+    }
+
+    boolean isOutdated() {
+        return !roster.current().equals(counted);
+    }
+
+    /** Returns whether the votes have changed. */
+    boolean recount(Now now) {
+        Seats before = seats;
+        counted = roster.current();
+        seats = roster.regionSeats();
+        allSeats = roster.seats();
+        MemberRecord self = membership.self();
+        List<MemberRecord> all = membership.peers();
+        peers = all.stream().filter(peer -> !peer.isFarFrom(self)).toList();
+        isSupported = membership.connected()
+                && !seats.isComplete(name -> false)
+                && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_DIRECT_MEMBERS
+                && self.can(MemberTraits.LEASES)
+                && all.stream().allMatch(peer -> peer.traits() == null || peer.can(MemberTraits.LEASES));
+        isAlone = all.isEmpty() && allSeats.isMajority(self.name()::equals);
+
+        boolean hasChanged = !seats.hasVotesOf(before);
+        replaced.removeIf(old -> now.nanos() - old.untilNanos >= 0);
+        if (hasChanged && !before.names().isEmpty()) {
+            replaced.add(new Replaced(before, now.nanos() + MAX_LEASE_NANOS));
+        }
+        return hasChanged;
+    }
+
+    /** False in a region without seats or without synchronous writes, and beside nodes of the previous release. */
+    boolean isSupported() {
+        return isSupported;
+    }
+
+    /** Whether this node has no peer, and is a majority by itself. */
+    boolean isAlone() {
+        return isAlone;
+    }
+
+    Seats seats() {
+        return seats;
+    }
+
+    /** The seats of all regions. */
+    Seats allSeats() {
+        return allSeats;
+    }
+
+    /** Whether a condition holds for all earlier seats under which leases may still run. */
+    boolean holdsForReplacedSeats(Now now, Predicate<Seats> condition) {
+        return replaced.stream().allMatch(old -> now.nanos() - old.untilNanos >= 0 || condition.test(old.seats));
+    }
+
+    /** Whether no seat is missing, and these runs include all peers. */
+    boolean isComplete(LongPredicate runs) {
+        return seats.isComplete(membership::isLiving)
+                && peers.stream().allMatch(peer -> runs.test(LeaseMessage.runOf(peer.origin())));
+    }
+
+    /** By how much all times are longer, because a peer is far away. */
+    long measureStretchNanos(ToLongFunction<String> lastReplyNanos) {
+        long slowest = 0;
+        for (MemberRecord peer : peers) {
+            // A lost ping or a pause makes one of the two measurements too long.
+            long nanos = Math.min(membership.roundTripNanos(peer.origin()), lastReplyNanos.applyAsLong(peer.name()));
+            slowest = Math.max(slowest, nanos);
+        }
+        return slowest < MIN_STRETCH_NANOS ? 0 : Math.min(slowest, MAX_LEASE_NANOS - LEASE_NANOS);
+    }
+}

@@ -1,0 +1,44 @@
+/**
+ * The freshness lease: an answer without the stale mark reflects every write that was acknowledged without the mark
+ * before its request began ("Stale nodes" in docs/CONCEPTS.md). The lease decides only about that mark and about how
+ * long replies wait. It assumes that monotonic clocks run at about the same rate.
+ *
+ * <p>{@link io.grapevine.lease.FreshnessLease} sends the requests, {@code Grantor} answers them, {@code Grants} counts
+ * the replies, and {@code LeaseGroup} says who takes part.
+ *
+ * <h2>The protocol</h2>
+ *
+ * <ol>
+ * <li>A node with clients asks the seats of its region for a <b>lease</b> every 200 ms, and counts 750 ms from its
+ *     request. It is fresh while it has leases from a majority.
+ * <li>The request lists the runs that all of the node's unanswered and future writes wait for. A grantor on that list
+ *     adds a <b>permit</b> if no other run holds a lease from it, and grants none to other runs while the permit lasts.
+ * <li>A write is acknowledged unmarked when all listed runs have it, and a majority has permitted that list.
+ * <li>A permit ends the <b>term</b> of each run that it leaves out. A lease with a new term counts only after its
+ *     holder has fetched what the grantor has, or has been fresh without that grantor.
+ * </ol>
+ *
+ * <p>So a fresh node shares a grantor with each acknowledged write. Either the write has waited for the node, or the
+ * grantor had the write before the node's term began. A list names who gets the writes, not who is skipped, so it also
+ * excludes members that the writer has not heard of. Deltas carry nothing for the lease.
+ *
+ * <h2>Skipping a peer</h2>
+ *
+ * <p>A write that has waited for 100 ms makes its node give <b>notice</b>: the grantors shorten the leases of the
+ * overdue peers, so that they have expired when the write skips them after 900 ms. A peer that is merely slow stays
+ * fresh, because the deadline moves on with each write that it acknowledges. If two nodes give notice of each other, a
+ * grantor follows the first. Safety does not depend on notices.
+ *
+ * <h2>Restarts and changes of the roster</h2>
+ *
+ * <ul>
+ * <li>A grantor does not know the leases of its previous run. Until those have expired, it permits only complete lists.
+ * <li>A grantor that is still loading cannot vouch for any write. It counts only if all seats take part.
+ * <li>A node may hold leases under a roster that has just been replaced. So a shorter list needs a majority under each
+ *     recent roster, and a node that is not fresh when the votes change starts new terms.
+ * </ul>
+ */
+@NullMarked
+package io.grapevine.lease;
+
+import org.jspecify.annotations.NullMarked;
