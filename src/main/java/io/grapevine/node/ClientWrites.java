@@ -101,6 +101,9 @@ public final class ClientWrites {
         checkAccepted(key);
         seams.strong.checkWrite(key);
         Entry shown = seams.target.peek(now, key);
+        if (shown != null && shown.isPlainValue() && !shown.isStrong() && !shown.isLocal()) {
+            seams.target.whenReleased(now, later -> replication.writes().onRemovingEntry(key, shown.timestamp()));
+        }
         seams.target.remove(now, key);
         return shown;
     }

@@ -83,6 +83,10 @@ final class NodeParts {
                 roster, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
         replication.replies().setPermit(lease);
+        replication.writes().setReadsKeyDeaths(peer -> {
+            MemberRecord member = membership.member(peer);
+            return member != null && member.can(MemberTraits.LEASES);
+        });
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

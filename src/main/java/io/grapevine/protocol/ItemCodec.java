@@ -56,6 +56,8 @@ import java.util.List;
  * <li>7: part: of an entry of at most 65,536 bytes that does not fit into a datagram. {@code dot}; {@code clock} and time left, as in {@code
  *     version}; block length; where the part begins in the block, varint; a varint length and bytes; hops; killed {@code dot list}, only in the
  *     first part
+ * <li>8: deaths of a key, only for members that grant leases: as 2; {@code u64} hash of the key; the {@code clock}
+ *     before which its other versions end too
  * </ul>
  */
 final class ItemCodec {
@@ -83,10 +85,14 @@ final class ItemCodec {
             out.count(write.hops());
             DotsCodec.writeDots(out, write.kills());
         } else if (item instanceof Deaths deaths) {
-            out.u8(WireCodes.ITEM_DEATHS);
+            out.u8(deaths.endsBefore() == 0 ? WireCodes.ITEM_DEATHS : WireCodes.ITEM_KEY_DEATHS);
             out.u8(WireCodes.of(deaths.cause()));
             out.count(deaths.hops());
             DotsCodec.writeDots(out, deaths.dots());
+            if (deaths.endsBefore() != 0) {
+                out.fixed64(deaths.keyHash());
+                out.clock(deaths.endsBefore());
+            }
         } else if (item instanceof Patch patch) {
             out.u8(WireCodes.ITEM_PATCH);
             DotsCodec.write(out, patch.dot());
@@ -164,6 +170,10 @@ final class ItemCodec {
         return switch (code) {
             case WireCodes.ITEM_WRITE -> write(in);
             case WireCodes.ITEM_DEATHS -> deaths(in);
+            case WireCodes.ITEM_KEY_DEATHS -> {
+                Deaths dead = deaths(in);
+                yield new Deaths(dead.dots(), dead.cause(), dead.hops(), in.fixed64(), in.timestamp());
+            }
             case WireCodes.ITEM_PATCH -> patch(in);
             case WireCodes.ITEM_TOUCH -> touch(in);
             case WireCodes.ITEM_EDIT -> edit(in);

@@ -87,8 +87,17 @@ public sealed interface ReplicationMessage extends NodeMessage {
         }
     }
 
-    /** Dots that are dead because of a remove or an eviction. */
-    record Deaths(List<Dot> dots, RemovalCause cause, int hops) implements Item {
+    /**
+     * Dots that are dead because of a remove or an eviction.
+     *
+     * @param endsBefore the key's versions from before this timestamp end too; 0 if the item names no key. A peer may
+     *     lack the write that was removed, and would otherwise go on showing the one before it
+     */
+    record Deaths(List<Dot> dots, RemovalCause cause, int hops, long keyHash, long endsBefore) implements Item {
+
+        public Deaths(List<Dot> dots, RemovalCause cause, int hops) {
+            this(dots, cause, hops, 0, 0);
+        }
 
         public Deaths {
             requireHops(hops);

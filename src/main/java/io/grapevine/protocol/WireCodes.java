@@ -20,6 +20,7 @@ final class WireCodes {
     static final int ITEM_TOUCH = 5;
     static final int ITEM_EDIT = 6;
     static final int ITEM_PART = 7;
+    static final int ITEM_KEY_DEATHS = 8;
 
     private WireCodes() {}
 

@@ -151,7 +151,10 @@ final class DeltaItems {
                 }
                 change.entry = null;
             }
-            return change.kills.isEmpty() ? null : new Deaths(new ArrayList<>(change.kills), change.cause, change.hops);
+            long keyHash = change.endsBefore == 0 ? 0 : change.key.hash();
+            return change.kills.isEmpty() && change.endsBefore == 0
+                    ? null
+                    : new Deaths(new ArrayList<>(change.kills), change.cause, change.hops, keyHash, change.endsBefore);
         }
         if (!entry.hasKey(change.key) && change.isTyped() && map.siblings(change.key, now.nanos()).size() > 1) {
             // Several copies of a value have taken this one's place, and none of them contains it all. An exchange sends the removals.

@@ -21,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,11 @@ final class Disseminator {
     private final ReplicationOutput wire;
     private final ReplicationCounters counters;
     private final Announcements announcements;
+    private Predicate<Origin> readsKeyDeaths = peer -> false;
+    /** The key that a client is about to remove, and the timestamp before which its versions end. */
+    private long removedKeyHash;
+
+    private long endsBefore;
 
     Disseminator(ReplicationSettings settings, OrMap map, PeerTable peerTable, Regions regions, ActivePeers activePeers, ReplicationOutput wire,
             ReplicationCounters counters) {
@@ -69,6 +75,11 @@ final class Disseminator {
         this.activePeers = activePeers;
         this.wire = wire;
         this.counters = counters;
+    }
+
+    /** Sets which peers know {@link Deaths#endsBefore}. */
+    void setReadsKeyDeaths(Predicate<Origin> reads) {
+        readsKeyDeaths = reads;
     }
 
     boolean isDirect() {
@@ -94,6 +105,7 @@ final class Disseminator {
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending = new PendingChange(key, dot, kills, change.cause(), 0).find(found, isLarge);
             if (isDirect) {
+                pending.endsBefore = pending.isRemoval() ? endsBefore(key, peerState) : 0;
                 activePeers.offerOwn(now, peerState, pending);
             } else {
                 activePeers.offer(now, peerState, pending);
@@ -107,9 +119,17 @@ final class Disseminator {
         }
     }
 
-    /**
-     * A client removes a key. If the key was evicted or removed a moment ago, peers may still show it. Then its removal is sent again, so that the answer waits for them.
-     */
+    /** A client removes a key, and with it all versions from before a timestamp. */
+    void setRemovedKey(Key key, long timestamp) {
+        endsBefore = key.hash() == removedKeyHash ? Math.max(endsBefore, timestamp) : timestamp;
+        removedKeyHash = key.hash();
+    }
+
+    private long endsBefore(Key key, PeerState to) {
+        return key.hash() == removedKeyHash && awaitsRemovals() && readsKeyDeaths.test(to.origin) ? endsBefore : 0;
+    }
+
+    /** A client removes a key. If it is missing here, peers may still show it, so the reply waits for them. */
     void onRemoving(Now now, Key key) {
         if (!awaitsRemovals() || map.live(key) != null) {
             return;
@@ -118,8 +138,10 @@ final class Disseminator {
         for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
             Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
             kills.addAll(removedElsewhere);
-            if (!kills.isEmpty()) {
-                activePeers.offerOwn(now, peerState, new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, 0));
+            PendingChange removal = new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, 0);
+            removal.endsBefore = endsBefore(key, peerState);
+            if (!kills.isEmpty() || removal.endsBefore != 0 && peerState.isWaitedFor()) {
+                activePeers.offerOwn(now, peerState, removal);
             }
         }
         if (!removedElsewhere.isEmpty()) {

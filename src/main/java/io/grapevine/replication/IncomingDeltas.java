@@ -26,13 +26,16 @@ public final class IncomingDeltas {
     private final DeltaReceiver deltaReceiver;
     private final ActivePeers activePeers;
     private final Evictor evictor;
+    private final OutgoingWrites writes;
     private BiConsumer<Now, Dot> removedListener = (now, dot) -> {};
 
-    IncomingDeltas(OrMap map, DeltaReceiver deltaReceiver, ActivePeers activePeers, Evictor evictor) {
+    IncomingDeltas(
+            OrMap map, DeltaReceiver deltaReceiver, ActivePeers activePeers, Evictor evictor, OutgoingWrites writes) {
         this.map = map;
         this.deltaReceiver = deltaReceiver;
         this.activePeers = activePeers;
         this.evictor = evictor;
+        this.writes = writes;
     }
 
     /** Sets who hears of each dot that a client has removed on another node, once it is dead here. It may write. */
@@ -55,6 +58,9 @@ public final class IncomingDeltas {
                 deltaReceiver.onItem(now, from, item);
             } else if (item instanceof Announcement ignored) {
                 deltaReceiver.shedReplaced(ignored.kills());
+            }
+            if (item instanceof Deaths deaths && deaths.endsBefore() != 0) {
+                writes.onRemovedAtPeer(now, deaths.keyHash(), deaths.endsBefore());
             }
             if (item instanceof Deaths deaths && deaths.cause() == RemovalCause.REMOVED) {
                 deaths.dots().forEach(dot -> removedListener.accept(now, dot));

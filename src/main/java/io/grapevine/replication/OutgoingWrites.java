@@ -1,6 +1,7 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
@@ -11,6 +12,7 @@ import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -156,9 +158,31 @@ public final class OutgoingWrites {
     public void onRemoved(Now now, Key key, long timestamp) {
         late.onRemoved(key.hash(), timestamp);
         if (hasPeers()) {
+            disseminator.setRemovedKey(key, timestamp);
             disseminator.onRemoving(now, key);
         }
         shareClock(now);
+    }
+
+    /** A client is about to remove the plain entry with this timestamp, which has replaced all older ones. */
+    public void onRemovingEntry(Key key, long timestamp) {
+        disseminator.setRemovedKey(key, timestamp);
+    }
+
+    /** Sets which peers end the older versions of a removed key. */
+    public void setReadsKeyDeaths(Predicate<Origin> reads) {
+        disseminator.setReadsKeyDeaths(reads);
+    }
+
+    /** A client of a peer has removed a key. Ends an older value, as that peer would when the value reached it. */
+    void onRemovedAtPeer(Now now, long keyHash, long timestamp) {
+        Entry shown = map.live(keyHash, now.nanos());
+        if (shown != null && !shown.isStrong()) {
+            List<Entry> versions = map.siblings(map.keyAt(shown.address()), now.nanos());
+            if (versions.stream().allMatch(version -> version.timestamp() < timestamp && !version.isEmptied())) {
+                List.copyOf(versions).forEach(version -> cancel(now, version.version(now)));
+            }
+        }
     }
 
     /** A client begins to remove all keys with a prefix. Older writes end when they arrive. */

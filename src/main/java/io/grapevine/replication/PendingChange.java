@@ -40,6 +40,8 @@ final class PendingChange {
     private boolean ownsKills;
     /** The dots that were dead when a client removed the key; empty if this node has written it since. */
     List<Dot> removed;
+    /** As {@code Deaths.endsBefore}. */
+    long endsBefore;
     RemovalCause cause;
     int hops;
     /** Whether the peer has been sent the entry, and only its ttl has changed since. */
@@ -193,6 +195,7 @@ final class PendingChange {
      */
     void absorb(PendingChange newer) {
         takeAnswers(newer);
+        endsBefore = Math.max(endsBefore, newer.endsBefore);
         newer.kills.forEach(this::addDead);
         toldSince = 0;
         isTouch &= newer.isTouch && Objects.equals(entry, newer.entry);
@@ -251,6 +254,7 @@ final class PendingChange {
      */
     void addLost(PendingChange lost) {
         takeAnswers(lost);
+        endsBefore = Math.max(endsBefore, lost.endsBefore);
         boolean isEarlier = lost.sinceNanos - sinceNanos <= 0;
         List<Dot> later = isEarlier ? List.copyOf(kills) : lost.kills;
         if (isEarlier) {

@@ -154,7 +154,7 @@ public final class Replication {
         deltaReceiver = new DeltaReceiver(
                 map, replaced, replacedLarge, recentDots, entryFetcher, disseminator, wire, writes::onArrival);
         entryFetcher.setDeltaReceiver(deltaReceiver);
-        deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor);
+        deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor, writes);
         pullServer = new PullServer(map, recentDots, replacedLarge, moves, wire, payloadBytes);
         streamServer = new StreamServer(map, wire, pullServer);
 
