@@ -90,8 +90,7 @@ public final class StalenessView {
         Staleness reported = staleness.isStale() ? check.judge(now) : staleness;
         long untilNanos = reported.isStale() ? Deadlines.NEVER : check.freshUntilNanos(now, pauseNanos);
         boolean expectsLease = pauseNanos != Deadlines.NEVER && check.expectsLease(now);
-        boolean releasesClients =
-                (reported.isStale() && !expectsLease || check.isUnready()) && check.knowsOtherNodes();
+        boolean releasesClients = (reported.isStale() && !expectsLease || check.isUnready()) && check.knowsOtherNodes();
         State old = state;
         if (staleness != old.staleness
                 || reported != old.reported

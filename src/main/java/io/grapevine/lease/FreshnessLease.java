@@ -106,7 +106,8 @@ public final class FreshnessLease implements WritePermit {
         refresh(now);
         MemberRecord peer = membership.peer(sender);
         if (message instanceof Request request && (peer != null || request.leaseMillis() == 0)) {
-            Reply reply = grantor.answer(now, sender, request, replication.readiness().isLoaded());
+            Reply reply =
+                    grantor.answer(now, sender, request, replication.readiness().isLoaded());
             if (reply != null && peer != null) {
                 outgoing.accept(peer.gossip(), reply);
             }
@@ -276,10 +277,13 @@ public final class FreshnessLease implements WritePermit {
         List<String> near = group.seats().names();
         send(near, request);
         if (grants.regionUntilNanos() - now.nanos() < Grants.REGION_CONTACT_NANOS * 2 / 3) {
-            List<String> far = group.allSeats().names().stream().filter(name -> !near.contains(name)).toList();
+            List<String> far = group.allSeats().names().stream()
+                    .filter(name -> !near.contains(name))
+                    .toList();
             send(far, Request.withoutLease(request.number()));
         }
-        Reply own = grantor.answer(now, self.origin(), request, replication.readiness().isLoaded());
+        Reply own = grantor.answer(
+                now, self.origin(), request, replication.readiness().isLoaded());
         if (own != null) {
             onReply(now, self, own);
         }

@@ -151,8 +151,9 @@ final class Grantor {
         if (mayHaveOlderLeases && !group.isComplete(run -> listed.contains(run) || ended.contains(run))) {
             return false;
         }
-        List<Holder> excluded =
-                holders.values().stream().filter(other -> !listed.contains(other.run)).toList();
+        List<Holder> excluded = holders.values().stream()
+                .filter(other -> !listed.contains(other.run))
+                .toList();
         if (excluded.stream().anyMatch(other -> other.hasLease(now) && !ended.contains(other.run))) {
             return false;
         }

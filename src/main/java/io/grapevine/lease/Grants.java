@@ -170,7 +170,10 @@ final class Grants {
         long longAgo = now.nanos() - REGION_CONTACT_NANOS;
         answeredNanos = latest(longAgo, grant -> grant.askedNanos, side -> seats.isMajority(names(side)));
         regionUntilNanos = REGION_CONTACT_NANOS
-                + latest(longAgo, grant -> grant.askedNanos, side -> group.allSeats().isMajority(names(side)));
+                + latest(
+                        longAgo,
+                        grant -> grant.askedNanos,
+                        side -> group.allSeats().isMajority(names(side)));
         leaseUntilNanos = latest(
                 now.nanos(), grant -> grant.leaseUntilNanos, side -> isQuorum(seats, side.and(one -> one.isCaughtUp)));
         permitUntilNanos = latest(now.nanos(), grant -> grant.permitUntilNanos, side -> isPermitted(now, side));

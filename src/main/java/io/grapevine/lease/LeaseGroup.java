@@ -23,7 +23,7 @@ final class LeaseGroup {
     /** The longest lease, on the slowest links. */
     static final long MAX_LEASE_NANOS = 2 * LEASE_NANOS;
     /** The usual times have room for shorter round trips. */
-    private static final long MIN_STRETCH_NANOS = 25_000_000L;
+    private static final long MIN_STRETCH_NANOS = 50_000_000L;
 
     private record Replaced(Seats seats, long untilNanos) {}
 
@@ -63,7 +63,7 @@ final class LeaseGroup {
         peers = all.stream().filter(peer -> !peer.isFarFrom(self)).toList();
         isSupported = membership.connected()
                 && !seats.isComplete(name -> false)
-                && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_DIRECT_MEMBERS
+                && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS
                 && self.can(MemberTraits.LEASES)
                 && all.stream().allMatch(peer -> peer.traits() == null || peer.can(MemberTraits.LEASES));
         isAlone = all.isEmpty() && allSeats.isMajority(self.name()::equals);
@@ -100,10 +100,10 @@ final class LeaseGroup {
         return replaced.stream().allMatch(old -> now.nanos() - old.untilNanos >= 0 || condition.test(old.seats));
     }
 
-    /** Whether no seat is missing, and these runs include all peers. */
+    /** Whether no seat is missing, and these runs include all ready peers. */
     boolean isComplete(LongPredicate runs) {
         return seats.isComplete(membership::isLiving)
-                && peers.stream().allMatch(peer -> runs.test(LeaseMessage.runOf(peer.origin())));
+                && peers.stream().allMatch(peer -> !peer.ready() || runs.test(LeaseMessage.runOf(peer.origin())));
     }
 
     /** By how much all times are longer, because a peer is far away. */

@@ -86,7 +86,7 @@ final class LeaseRequests {
         }
         forgetEnded(now);
         List<Long> ended = endedUntilNanos.keySet().stream()
-                .limit(Math.max(0, ReplicationSettings.MAX_DIRECT_MEMBERS - current.size() - overdue.size()))
+                .limit(Math.max(0, ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS - current.size() - overdue.size()))
                 .map(LeaseMessage::runOf)
                 .toList();
         int leaseMillis = (int) NANOSECONDS.toMillis(LeaseGroup.LEASE_NANOS + stretchNanos);

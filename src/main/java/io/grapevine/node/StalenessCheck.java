@@ -65,11 +65,13 @@ public final class StalenessCheck {
             freshNanos = estimated.isStale() ? freshNanos : now.nanos() - StalenessEstimate.MIN_SILENCE_NANOS;
             return estimated;
         } else if (!lease.isHeld(now)) {
-            boolean isIsolated = lease.isPending(now) || !replication.readiness().isLoaded()
-                    ? estimate.lacksMajority()
-                    : !lease.reachesMajority(now);
+            boolean isIsolated =
+                    lease.isPending(now) || !replication.readiness().isLoaded()
+                            ? estimate.lacksMajority()
+                            : !lease.reachesMajority(now);
             return isIsolated ? Staleness.ISOLATED : Staleness.CATCHING_UP;
-        } else if (replication.readiness().needsExchange() || !replication.readiness().isLoaded()) {
+        } else if (replication.readiness().needsExchange()
+                || !replication.readiness().isLoaded()) {
             return Staleness.CATCHING_UP;
         }
         freshNanos = now.nanos();

@@ -38,7 +38,8 @@ import java.util.List;
  * <h2>The bytes</h2>
  *
  * <p><b>{@code hops}</b>: how often a change was handed on; 0 for that of the writer itself, 64 for what a comparison has found, which nobody hands
- * on, and 65 to ask a relay (docs/CONCEPTS.md) to hand it on in its region.
+ * on, and 65 to ask a relay (docs/CONCEPTS.md) to hand it on in its region. With more than 16 members, 66 marks
+ * a change that its writer sends to all.
  *
  * <p><b>{@code item}</b>: one change. {@code u8} and then:
  *

@@ -103,13 +103,13 @@ final class AntiEntropy {
         if ((full || unready) && peerState.comparisons.hasBegunWithin(now, FULL_INTERVALS * settings.intervalNanos())) {
             return;
         }
-        boolean isSmall = settings.isSmall(peerTable.size() + 1);
-        if (!urgent && !isSmall && started && now.nanos() - startedNanos < GOSSIPED_INTERVALS * settings.intervalNanos()) {
+        boolean direct = settings.direct(peerTable.size() + 1);
+        if (!urgent && !direct && started && now.nanos() - startedNanos < GOSSIPED_INTERVALS * settings.intervalNanos()) {
             return;
         }
         long differs = now.nanos() - peerState.differsSinceNanos;
         boolean quiet = !peerState.isBusy() && peerState.isIdle();
-        long patience = peerState.repairLeftToPeer || !isSmall ? MAX_WAIT_INTERVALS : map.self().compareTo(peerState.origin) < 0 ? 1 : 2;
+        long patience = peerState.repairLeftToPeer || !direct ? MAX_WAIT_INTERVALS : map.self().compareTo(peerState.origin) < 0 ? 1 : 2;
         if (urgent || quiet && differs >= patience * settings.intervalNanos()
                 || differs >= MAX_WAIT_INTERVALS * settings.intervalNanos()) {
             begin(now, peerState);

@@ -182,7 +182,7 @@ final class DeltaItems {
         if (fits(write, uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES)) {
             return write;
         }
-        boolean isPushed = !uncertain && change.hops == 0 && hasRoomForPart(kills);
+        boolean isPushed = !uncertain && change.isFirstHop() && hasRoomForPart(kills);
         boolean isWhole = isPushed && entry.wholeBytes() <= maxWholeBytes;
         Item patch = uncertain || kills.isEmpty() ? null : patch(entry, version, kills, change.hops, isWhole);
         if (patch == null && isWhole) {
@@ -190,7 +190,8 @@ final class DeltaItems {
         }
         if (patch == null && isPushed && entry.wholeBytes() <= Part.MAX_BLOCK_BYTES) {
             byte[] block = entry.block();
-            return new Part(dot, version.timestamp(), version.touch(), version.leftNanos(), block.length, 0, Slice.of(block), kills, 0);
+            return new Part(dot, version.timestamp(), version.touch(), version.leftNanos(), block.length, 0, Slice.of(block),
+                    kills, change.hops);
         }
         return patch == null ? announcement(now, entry, kills, change.hops) : patch;
     }

@@ -271,7 +271,7 @@ final class DeltaQueue {
     private void weigh(PendingChange change) {
         int contentBytes = items.contentBytes(change);
         change.weightBytes = PENDING_OVERHEAD_BYTES + contentBytes + 4 * change.kills.size();
-        change.isLong = contentBytes >= payloadBytes && !change.isLarge() && change.hops == 0 && change.tries == 0
+        change.isLong = contentBytes >= payloadBytes && !change.isLarge() && change.isFirstHop() && change.tries == 0
                 && !items.expectsPatch(change);
         longCount += change.isLong ? 1 : 0;
         queuedBytes += change.weightBytes;

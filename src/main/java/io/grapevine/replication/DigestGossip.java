@@ -107,7 +107,7 @@ public final class DigestGossip {
     private boolean isLoading(PeerState peerState, Gossip gossip) {
         return !gossip.ready()
                 && gossip.digest() != map.digest()
-                && settings.direct(regions.nearCount() + 1)
+                && settings.isSynchronous(regions.nearCount() + 1)
                 && !regions.isFar(peerState)
                 && (peerState.hasGossiped()
                         ? peerState.isLoading
@@ -198,7 +198,7 @@ public final class DigestGossip {
      * all their digests.
      */
     private void spreadDigest(Now now) {
-        boolean all = requiredExchanges.isNeeded() && settings.isSmall(peerTable.size() + 1);
+        boolean all = requiredExchanges.isNeeded() && settings.direct(peerTable.size() + 1);
         (all ? peerTable.chooseRandom(peerTable.size()) : regions.chooseCompared(settings.fanout()))
                 .forEach(peerState -> send(now, peerState));
     }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Up to {@link ReplicationSettings#MAX_DIRECT_MEMBERS} members, the writer sends each change to every member. Above that, a
  * new change is pushed to {@code fanout} random members, and each member to which it was new pushes it on. After some hops only
  * its dot is announced ({@link Announcements}), and members that lack the entry fetch it. So each value crosses the wire about
- * once per member.
+ * once per member. A change that a reply waits for goes to every member up to
+ * {@link ReplicationSettings#MAX_SYNCHRONOUS_MEMBERS}.
  *
  * <p>With {@link Regions}, all this happens within a region. The writer sends each change to relays in the others as well, which hand it on there.
  */
@@ -43,6 +44,8 @@ final class Disseminator {
     static final int NOT_FORWARDED = 64;
     /** The hop count of a change for a relay in another region, which hands it on in its own. Members that know no relays would not forward it. */
     static final int HAND_ON = 65;
+    /** The hop count of a change that its writer sends to every member of a region where others are forwarded. */
+    static final int SENT_TO_ALL = 66;
     /** The hop count of what a relay hands on. It has made one hop. */
     private static final int HANDED_ON = 1;
     private static final int MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;
@@ -101,9 +104,10 @@ final class Disseminator {
         List<Dot> kills = change.kills();
         Entry found = entry == null || entry.wholeBytes() > settings.payloadBytes() || !entry.hasKey(key) ? null : entry;
         boolean isLarge = entry != null && entry.largeValue() != null;
-        boolean isDirect = isDirect();
+        boolean isDirect = isDirect() || isAwaited();
+        int hops = ownHops();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
-            PendingChange pending = new PendingChange(key, dot, kills, change.cause(), 0).find(found, isLarge);
+            PendingChange pending = new PendingChange(key, dot, kills, change.cause(), hops).find(found, isLarge);
             if (isDirect) {
                 pending.endsBefore = pending.isRemoval() ? endsBefore(key, peerState) : 0;
                 activePeers.offerOwn(now, peerState, pending);
@@ -126,19 +130,19 @@ final class Disseminator {
     }
 
     private long endsBefore(Key key, PeerState to) {
-        return key.hash() == removedKeyHash && awaitsRemovals() && readsKeyDeaths.test(to.origin) ? endsBefore : 0;
+        return key.hash() == removedKeyHash && isAwaited() && readsKeyDeaths.test(to.origin) ? endsBefore : 0;
     }
 
     /** A client removes a key. If it is missing here, peers may still show it, so the reply waits for them. */
     void onRemoving(Now now, Key key) {
-        if (!awaitsRemovals() || map.live(key) != null) {
+        if (!isAwaited() || map.live(key) != null) {
             return;
         }
         List<Dot> removedElsewhere = map.remoteRemovals().of(key, removalsPerChange());
         for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
             Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
             kills.addAll(removedElsewhere);
-            PendingChange removal = new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, 0);
+            PendingChange removal = new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, ownHops());
             removal.endsBefore = endsBefore(key, peerState);
             if (!kills.isEmpty() || removal.endsBefore != 0 && peerState.isWaitedFor()) {
                 activePeers.offerOwn(now, peerState, removal);
@@ -155,7 +159,7 @@ final class Disseminator {
      * are not kept, so the answer waits for all recent removals: those of other nodes are passed on, each of them once.
      */
     void onPrefixEmptied(Now now) {
-        if (!awaitsRemovals()) {
+        if (!isAwaited()) {
             return;
         }
         List<PeerState> peers = regions.chooseNear(Integer.MAX_VALUE);
@@ -178,7 +182,7 @@ final class Disseminator {
      * client's next write a lower one, and this node would then remove that write as a late one.
      */
     void shareClock(Now now) {
-        if (!awaitsRemovals()) {
+        if (!isAwaited()) {
             return;
         }
         Key key = map.key(CLOCK_KEY);
@@ -189,8 +193,12 @@ final class Disseminator {
         }
     }
 
-    private boolean awaitsRemovals() {
-        return activePeers.hasSyncWait() && isDirect();
+    private boolean isAwaited() {
+        return activePeers.hasSyncWait() && settings.isSynchronous(regions.nearCount() + 1);
+    }
+
+    private int ownHops() {
+        return !isDirect() && isAwaited() ? SENT_TO_ALL : 0;
     }
 
     /** So many dots fit into a datagram, whatever their origins are. */
@@ -201,7 +209,7 @@ final class Disseminator {
     /** Sends another ttl of an entry, which this node has touched. */
     void onTouched(Now now, Entry entry) {
         counters.ownChanges++;
-        offerTouch(now, null, entry, 0);
+        offerTouch(now, null, entry, ownHops());
         for (PeerState relay : regions.relays()) {
             activePeers.offer(now, relay, PendingChange.touch(map.key(entry.keyBytes()), entry.dot(), HAND_ON));
         }
@@ -218,8 +226,9 @@ final class Disseminator {
 
     private void offerTouch(Now now, @Nullable Address from, Entry entry, int hops) {
         Key key = map.key(entry.keyBytes());
-        for (PeerState peerState : regions.chooseNear(isDirect() ? Integer.MAX_VALUE : settings.fanout() + 1)) {
-            if (from == null && isDirect()) {
+        boolean isDirect = isDirect() || hops == SENT_TO_ALL;
+        for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout() + 1)) {
+            if (from == null && isDirect) {
                 activePeers.offerOwn(now, peerState, PendingChange.touch(key, entry.dot(), hops));
             } else if (!peerState.address().equals(from)) {
                 activePeers.offer(now, peerState, PendingChange.touch(key, entry.dot(), hops));

@@ -39,7 +39,7 @@ final class EvictionBalance {
      */
     void update(Now now, boolean ready, boolean onlyWithTtl) {
         int count = owners.count();
-        if (!ready || count < 2 || !settings.isSmall(count)) {
+        if (!ready || count < 2 || !settings.direct(count)) {
             ownsTooLittle = false;
         } else if (weighedNanos == Deadlines.NEVER || now.nanos() - weighedNanos >= WEIGH_EVERY_NANOS) {
             weighedNanos = now.nanos();

@@ -437,7 +437,7 @@ final class Evictor {
         for (long keyHash : map.eviction().drainAccessSample(perDatagram * settings.fanout())) {
             byOwner.computeIfAbsent(owners.ownerOf(keyHash), of -> new ArrayList<>()).add(keyHash);
         }
-        List<PeerState> told = settings.isSmall(peerTable.size() + 1)
+        List<PeerState> told = settings.direct(peerTable.size() + 1)
                 ? peerTable.chooseRandom(Integer.MAX_VALUE)
                 : peerTable.chooseRandom(settings.fanout());
         for (PeerState peerState : told) {

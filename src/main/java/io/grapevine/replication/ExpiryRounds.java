@@ -228,7 +228,7 @@ public final class ExpiryRounds {
         // In a large cluster, the last gossip of most peers is old.
         return isRosterCurrent.getAsBoolean()
                 && (!absent.isAnyAbsent()
-                        || !settings.isSmall(peers.size() + 1)
+                        || !settings.direct(peers.size() + 1)
                         || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
     }
 

@@ -134,7 +134,7 @@ public final class MemberQueries {
      * members than this node, which may have just joined. Always 0 in clusters of more than 16 members, where digests are seldom heard.
      */
     public long everywhereMillis() {
-        if (!settings.isSmall(livingCount())) {
+        if (!settings.direct(livingCount())) {
             return 0;
         }
         return peerTable.all().stream()

@@ -213,7 +213,12 @@ final class PendingChange {
 
     /** Whether this node has made the change. */
     private boolean isOfThisNode() {
-        return hops == 0 || hops == Disseminator.HAND_ON;
+        return isFirstHop() || hops == Disseminator.HAND_ON;
+    }
+
+    /** Whether it goes from its writer to a member of the same region. */
+    boolean isFirstHop() {
+        return hops == 0 || hops == Disseminator.SENT_TO_ALL;
     }
 
     boolean isRemoval() {

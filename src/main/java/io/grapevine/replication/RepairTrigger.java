@@ -57,7 +57,7 @@ final class RepairTrigger {
             bootstrapTries++;
             bootstrap.start(now, peerState.address());
         } else {
-            antiEntropy.consider(now, peerState, urgent || settings.isSmall(peerTable.size() + 1) && catchUp.isUrgent(peerState));
+            antiEntropy.consider(now, peerState, urgent || settings.direct(peerTable.size() + 1) && catchUp.isUrgent(peerState));
         }
     }
 

@@ -12,9 +12,9 @@ package io.grapevine.replication;
 public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeoutNanos, int payloadBytes, MemoryLimits memory) {
 
     /** Up to this many members, each write is sent to every member; above, it is gossiped. */
-    public static final int MAX_DIRECT_MEMBERS = 64;
-    /** Up to this many members, each node regularly compares itself with all others. */
-    private static final int MAX_SMALL_MEMBERS = 16;
+    public static final int MAX_DIRECT_MEMBERS = 16;
+    /** Up to this many members of a region, a write whose reply waits is still sent to every member. */
+    public static final int MAX_SYNCHRONOUS_MEMBERS = 64;
 
     private static final long LEAST_QUEUE_HEAP_BYTES = 24 << 20;
     /** A queue has to hold a burst of writes. It is rare that over four peers, or a quarter of all, are late. */
@@ -37,8 +37,8 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
         return memory.eviction();
     }
 
-    boolean isSmall(int members) {
-        return members <= MAX_SMALL_MEMBERS;
+    boolean isSynchronous(int members) {
+        return members <= MAX_SYNCHRONOUS_MEMBERS;
     }
 
     boolean direct(int members) {
@@ -50,7 +50,8 @@ public record ReplicationSettings(long intervalNanos, int fanout, long joinTimeo
      * of the heap.
      */
     long queueHeapBytes(int peers) {
-        int shares = Math.max(Math.min(peers, MOST_QUEUE_SHARES), direct(peers + 1) ? peers / MOST_QUEUE_SHARES : 0);
+        int quarter = isSynchronous(peers + 1) ? peers / MOST_QUEUE_SHARES : 0;
+        int shares = Math.max(Math.min(peers, MOST_QUEUE_SHARES), quarter);
         return Math.max(LEAST_QUEUE_HEAP_BYTES, maxBytes() / 5) / Math.max(1, shares);
     }
 

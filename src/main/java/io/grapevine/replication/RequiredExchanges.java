@@ -101,12 +101,12 @@ final class RequiredExchanges {
         if (!needed) {
             return;
         }
-        boolean isSmall = settings.isSmall(peers.size() + 1);
-        boolean awaitsSilentPeers = starting && !metReady && isSmall;
+        boolean direct = settings.direct(peers.size() + 1);
+        boolean awaitsSilentPeers = starting && !metReady && direct;
         boolean anyAnswers = false;
         for (PeerSummary peer : peers) {
             anyAnswers |= peer.answers(now);
-            if ((awaitsSilentPeers || peer.answers(now)) && needsExchange(peer, isSmall)) {
+            if ((awaitsSilentPeers || peer.answers(now)) && needsExchange(peer, direct)) {
                 return;
             }
         }
@@ -126,13 +126,13 @@ final class RequiredExchanges {
         }
     }
 
-    private boolean needsExchange(PeerSummary peer, boolean isSmall) {
+    private boolean needsExchange(PeerSummary peer, boolean direct) {
         PeerState peerState = peer.peerStateIfAny();
         // A peer that became ready after the exchange may have learned entries that this node lacks. So that exchange is not enough.
         if (peerState != null && peerState.comparisons.isCompleteSince(neededSinceNanos, peer.ready)) {
             return false;
         }
-        return !metReady || !isGivenUp(peer) && (peer.ready && isSmall || hasSeenMore(peer));
+        return !metReady || !isGivenUp(peer) && (peer.ready && direct || hasSeenMore(peer));
     }
 
     /** Whether nobody waits for a member any longer, because so many exchanges with it have broken off. */

@@ -43,7 +43,7 @@ public final class Resync {
     void onGossip(Now now, PeerState peer, boolean skipsThisNode, boolean hasSameMembers) {
         if (skipsThisNode) {
             agreedNanos.remove(peer.origin);
-        } else if (isNeeded && (hasSameMembers || !isSmall())) {
+        } else if (isNeeded && (hasSameMembers || !isDirect())) {
             agreedNanos.putIfAbsent(peer.origin, now.nanos());
         }
     }
@@ -68,7 +68,7 @@ public final class Resync {
                 missing++;
             }
         }
-        if (missing == 0 || done > 0 && !isSmall()) {
+        if (missing == 0 || done > 0 && !isDirect()) {
             isNeeded = false;
             agreedNanos.clear();
         }
@@ -89,7 +89,7 @@ public final class Resync {
         return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= RequiredExchanges.MAX_BROKEN_OFF;
     }
 
-    private boolean isSmall() {
-        return settings.isSmall(regions.nearCount() + 1);
+    private boolean isDirect() {
+        return settings.direct(regions.nearCount() + 1);
     }
 }

@@ -63,9 +63,12 @@ public final class RosterView {
     public Seats regionSeats() {
         String region = membership.self().region();
         List<Row> all = gossip.roster().seated();
-        return region == null || all.stream().anyMatch(row -> row.status().region().isEmpty())
+        return region == null
+                        || all.stream().anyMatch(row -> row.status().region().isEmpty())
                 ? new Seats(all)
-                : new Seats(all.stream().filter(row -> row.status().region().equals(region)).toList());
+                : new Seats(all.stream()
+                        .filter(row -> row.status().region().equals(region))
+                        .toList());
     }
 
     public Quorum majority() {

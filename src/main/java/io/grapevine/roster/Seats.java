@@ -33,6 +33,9 @@ public final class Seats {
     }
 
     private List<String> votes() {
-        return rows.stream().filter(Row::counts).map(row -> row.name() + " " + row.votes()).toList();
+        return rows.stream()
+                .filter(Row::counts)
+                .map(row -> row.name() + " " + row.votes())
+                .toList();
     }
 }

@@ -18,7 +18,7 @@ final class ConsistencyMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.ofTest("answers: a write is answered before the others have it", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
-                        .edit("replication/ActivePeers.java", "        change.holdBack(waiting);\n", "        waiting.end();\n"),
+                        .edit("replication/ReplyWaits.java", "change.holdBack(wait);", "wait.end();"),
                 Mutant.ofTest("answers: what comes late survives its removal", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/LateWrites.java", "arrived.timestamp() < change.removed;", "false;"),
                 Mutant.ofTest("answers: what comes late keeps its ttl", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")

@@ -33,7 +33,7 @@ final class EquivalentMutants {
                                 + " exchange (\"recent dots from before an entry was shed count as complete\")"),
                 new Reasoned(Mutant.of("an aborted exchange starts again at once, not in the next interval", "")
                         .edit("replication/AntiEntropy.java",
-                                "                || peerState.exchanged && now.nanos() - peerState.exchangedNanos < settings.intervalNanos()) {",
+                                "                || peerState.comparisons.hasBegunWithin(now, settings.intervalNanos())) {",
                                 "                || peerState.gone) {"),
                         "exchanges are started by a timer or a gossip message, one or two per interval: as many as before were"
                                 + " counted when all deltas were lost"),

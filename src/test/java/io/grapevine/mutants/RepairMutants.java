@@ -106,7 +106,7 @@ final class RepairMutants {
                         .edit(COMPARISONS, "        needed = true;\n", "        needed = atStart;\n")
                         .edit("node/Lifecycle.java", "now.nanos() - lastRunNanos > Node.PAUSE_NANOS", "now.nanos() - lastRunNanos > 1_000 * Node.PAUSE_NANOS"),
                 Mutant.of("an exchange with a member that is not ready makes a node ready", Nets.READY, "ready too early").from(14)
-                        .edit(COMPARISONS, "metReady |= wasReady;", "metReady = true;"),
+                        .edit(COMPARISONS, "metReady |= first;", "metReady = true;"),
                 Mutant.of("losing the others makes a node unready", Nets.READY, "not ready any more").from(3)
                         .edit(READINESS, "        return connected && !evictor.isFull() && !needsExchange();",
                                 "        return connected && !evictor.isFull() && !needsExchange() && peerTable.size() > 0;")
@@ -199,7 +199,8 @@ final class RepairMutants {
                                 "        for (Seed seed : seeds.values()) {"),
                 Mutant.ofTest("an exchange counts that began before the peer was ready", "replication.RequiredExchangesTest",
                                 "aComparisonThatBeganBeforeTheOtherWasReadyIsNotEnough")
-                        .edit(COMPARISONS, "            with.merge(peerState.origin, wasReady,", "            with.merge(peerState.origin, wasReady || peerState.isReady(),"),
+                        .edit(COMPARISONS, "(neededSinceNanos, true)", "(neededSinceNanos, !peerState.isReady())")
+                        .edit(COMPARISONS, "(neededSinceNanos, peer.ready)", "(neededSinceNanos, false)"),
                 Mutant.ofTest("a paused node is unready only after its next wake-up", "node.NodeTest",
                                 "lateWakeupMakesItUnreadyBeforeAnyInput")
                         .edit("node/Lifecycle.java", "now.nanos() - lastRunNanos > Node.PAUSE_NANOS", "now.nanos() - lastRunNanos > 1_000 * Node.PAUSE_NANOS"),

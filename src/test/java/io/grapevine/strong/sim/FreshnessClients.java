@@ -80,11 +80,12 @@ final class FreshnessClients {
     }
 
     void write(NodeProcess node, String key, int padding) {
-        Kind kind = switch (key) {
-            case "document", "set" -> Kind.ADD;
-            case "ttl" -> Kind.TOUCH;
-            default -> padding == 0 && simulator.chance(0.3) ? Kind.DELETE : Kind.PUT;
-        };
+        Kind kind =
+                switch (key) {
+                    case "document", "set" -> Kind.ADD;
+                    case "ttl" -> Kind.TOUCH;
+                    default -> padding == 0 && simulator.chance(0.3) ? Kind.DELETE : Kind.PUT;
+                };
         Write write = judge.begin(key, kind, node, simulator.nanos());
         serve(node, isMarked -> {
             NodeDriver driver = node.driver();
@@ -93,7 +94,8 @@ final class FreshnessClients {
             driver.takeSyncWait();
             boolean isDone = apply(node, key, write, padding);
             Runnable reply = () -> {
-                boolean isUnmarked = !isMarked && !driver.staleness().at(driver.nanos()).marksWrites();
+                boolean isUnmarked =
+                        !isMarked && !driver.staleness().at(driver.nanos()).marksWrites();
                 write.repliedNanos = simulator.nanos();
                 write.isPromised = isUnmarked && isDone;
                 (isUnmarked ? serving : marking).add(node.machine());
@@ -131,8 +133,9 @@ final class FreshnessClients {
                 node.cache().put(key.getBytes(UTF_8), value, WriteOptions.DEFAULT);
             }
             case DELETE -> client.remove(key);
-            case ADD -> values.add(
-                    key.equals("set") ? ValueType.SET : ValueType.DOCUMENT, write.number, 0, WriteOptions.FOREVER);
+            case ADD ->
+                values.add(
+                        key.equals("set") ? ValueType.SET : ValueType.DOCUMENT, write.number, 0, WriteOptions.FOREVER);
             case TOUCH -> client.renew(key, Duration.ofDays(write.number));
         }
         return true;
@@ -154,7 +157,8 @@ final class FreshnessClients {
     private void serve(NodeProcess node, Consumer<Boolean> handler) {
         NodeDriver driver = node.driver();
         SimulatedThread thread = serverOf(node).thread;
-        Runnable request = () -> handler.accept(driver.staleness().at(driver.nanos()).isStale());
+        Runnable request =
+                () -> handler.accept(driver.staleness().at(driver.nanos()).isStale());
         thread.execute(() -> {
             if (driver.staleness().isSettling(driver.nanos())) {
                 driver.whenSettled(() -> thread.execute(request));

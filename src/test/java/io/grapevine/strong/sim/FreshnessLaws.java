@@ -69,13 +69,15 @@ final class FreshnessLaws {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 5})
     void aRollingUpdateMarksNoAnswer(int size) {
-        with(size, run -> run.demandNoMarks(() -> {
-            for (Machine machine : run.deployment.running()) {
-                run.restart(machine, true, SECOND);
-                run.await("not ready", machine::isReady);
-                run.clients.run(SECOND);
-            }
-        }));
+        with(
+                size,
+                run -> run.demandNoMarks(() -> {
+                    for (Machine machine : run.deployment.running()) {
+                        run.restart(machine, true, SECOND);
+                        run.await("not ready", machine::isReady);
+                        run.clients.run(SECOND);
+                    }
+                }));
     }
 
     @Test
@@ -130,7 +132,8 @@ final class FreshnessLaws {
             List<Machine> region = run.deployment.running().subList(6, 9);
             run.deployment.running().forEach(machine -> NodeClient.at(machine).isFresh());
             run.simulator.run(10 * SECOND);
-            assertThat(run.deployment.running()).allMatch(machine -> NodeClient.at(machine).isFresh());
+            assertThat(run.deployment.running())
+                    .allMatch(machine -> NodeClient.at(machine).isFresh());
             run.deployment.cutOff(region);
             run.simulator.run(3 * SECOND);
             assertThat(run.deployment.running())

@@ -54,7 +54,8 @@ final class FreshnessOperator {
     private void causeFault() {
         List<Machine> machines = deployment.cluster.machines;
         Machine one = simulator.pick(machines);
-        Machine other = simulator.pick(machines.stream().filter(next -> next != one).toList());
+        Machine other =
+                simulator.pick(machines.stream().filter(next -> next != one).toList());
         Set<Protocol> protocols = Network.anyProtocols(simulator);
         switch (simulator.random.nextInt(14)) {
             case 0, 1 -> cut(protocols, one + " and " + other, link(one, other));
@@ -146,7 +147,12 @@ final class FreshnessOperator {
     void await(String rule, BooleanSupplier condition) {
         for (long endNanos = simulator.nanos() + 60 * SECOND; !condition.getAsBoolean(); clients.run(1)) {
             if (simulator.nanos() > endNanos) {
-                throw new Violation(rule, deployment.running().stream().map(NodeClient::at).toList().toString());
+                throw new Violation(
+                        rule,
+                        deployment.running().stream()
+                                .map(NodeClient::at)
+                                .toList()
+                                .toString());
             }
         }
     }
