@@ -42,7 +42,7 @@ final class CheckedLoad {
     }
 
     /** @param latencies of the right responses, from the time at which their requests were due */
-    record Result(int requestCount, int failedCount, long nanos, Lags latencies) {
+    record Result(int requestCount, int failedCount, int markedCount, long nanos, Lags latencies) {
 
         double perSecond() {
             return requestCount * 1e9 / nanos;
@@ -74,6 +74,7 @@ final class CheckedLoad {
     private long durationNanos;
     private int sentCount;
     private int failedCount;
+    private int markedCount;
 
     private CheckedLoad(Endpoint server, Script script, int perSecond, @Nullable Duration timeout) throws IOException {
         this.server = server;
@@ -131,7 +132,7 @@ final class CheckedLoad {
                 selector.selectedKeys().clear();
                 failOverdue();
             }
-            return new Result(sentCount, failedCount, System.nanoTime() - startNanos, latencies);
+            return new Result(sentCount, failedCount, markedCount, System.nanoTime() - startNanos, latencies);
         } finally {
             timer.shutdownNow();
             for (SocketChannel channel : channels) {
@@ -207,6 +208,7 @@ final class CheckedLoad {
             return;
         }
         latencies.add(latencyNanos);
+        markedCount += client.reader.wasMarked() ? 1 : 0;
         pending[client.number] = null;
         idle.add(client);
     }

@@ -70,6 +70,17 @@ final class CheckedLoadTest {
     }
 
     @Test
+    void markedResponsesAreCounted() throws IOException {
+        AtomicInteger count = new AtomicInteger();
+        Endpoint server = serve(request -> request.response()
+                .putHeader(count.incrementAndGet() <= 7 ? "Grapevine-Stale" : "Other", "true")
+                .end("right"));
+
+        assertThat(CheckedLoad.paced(server, EXPECTS_RIGHT, 1_000, 0.1).markedCount())
+                .isEqualTo(7);
+    }
+
+    @Test
     void allRequestsToASilentServerFail() throws IOException {
         Endpoint server = serve(request -> {});
         CheckedLoad.Result result =

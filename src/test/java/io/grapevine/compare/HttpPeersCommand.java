@@ -244,6 +244,7 @@ final class HttpPeersCommand extends Comparison {
         List<Load> atFullSpeed = Stream.concat(small.stream(), large.stream()).toList();
         atFullSpeed.forEach(this::addRows);
         addCompilerRow(atFullSpeed);
+        addMarkedRow(Stream.concat(atFullSpeed.stream(), Stream.of(paced)).toList());
         addRow(pacedName + ": p50, ms", paced, turn -> turn.result.latencies().millis(0.5));
         addRow(pacedName + ": p99, ms", paced, turn -> turn.result.latencies().millis(0.99));
         addRow("resident memory per copy, MB", paced, turn -> turn.residentBytes / 1e6 / HttpCopies.SERVERS);
@@ -326,8 +327,8 @@ final class HttpPeersCommand extends Comparison {
                 for (int i = 0; i < count; i++) {
                     // No side always follows the same one, whose background work may still go on.
                     Turn turn = takeTurn(load.requests.get(round % 2 == 1 ? count - 1 - i : i), load.perSecond, round);
-                    System.err.println(
-                            load.name + ", " + turn.side + ": " + ResultTable.number(turn.result.perSecond()) + "/s");
+                    System.err.println(load.name + ", " + turn.side + ": " + ResultTable.number(turn.result.perSecond())
+                            + "/s, " + turn.result.markedCount() + " marked");
                     load.turns.add(turn);
                 }
             }
@@ -379,6 +380,26 @@ final class HttpPeersCommand extends Comparison {
             rates.forEach((side, theirs) -> table.add(row, side, ours.median() / theirs.median()));
         }
         addRow(load.name + ": CPU µs per request", load, turn -> turn.cpuNanos / 1e3 / turn.result.requestCount());
+    }
+
+    /** Sums all rounds, because a median would hide a single lapse of the lease. */
+    private void addMarkedRow(List<Load> loads) {
+        for (HttpCopies side : sides) {
+            if (side instanceof GrapevineCopies) {
+                List<CheckedLoad.Result> results = loads.stream()
+                        .flatMap(load -> load.turns.stream())
+                        .filter(turn -> turn.side.equals(side.name()))
+                        .map(Turn::result)
+                        .toList();
+                long marked = results.stream()
+                        .mapToLong(CheckedLoad.Result::markedCount)
+                        .sum();
+                long all = results.stream()
+                        .mapToLong(CheckedLoad.Result::requestCount)
+                        .sum();
+                table.add("answers marked as stale, per 10,000", side.name(), 1e4 * marked / all);
+            }
+        }
     }
 
     private void addCompilerRow(List<Load> loads) {

@@ -10,6 +10,7 @@ final class ResponseReader {
 
     private static final String LENGTH = "\r\ncontent-length:";
     private static final String CHUNKED = "\r\ntransfer-encoding:";
+    private static final String STALE = "\r\ngrapevine-stale:";
     private static final int STATUS_AT = "HTTP/1.1 ".length();
 
     private byte[] bytes = new byte[1_024];
@@ -19,6 +20,7 @@ final class ResponseReader {
 
     private int bodyBytes;
     private int status;
+    private boolean isMarked;
 
     /** @param body one character per byte */
     record Response(int status, String body) {}
@@ -45,6 +47,11 @@ final class ResponseReader {
         return response;
     }
 
+    /** Whether the last response was marked as stale. */
+    boolean wasMarked() {
+        return isMarked;
+    }
+
     private void readHead() {
         String text = new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");
@@ -54,10 +61,13 @@ final class ResponseReader {
         status = Integer.parseInt(text, STATUS_AT, STATUS_AT + 3, 10);
         bodyAt = end + 4;
         bodyBytes = 0;
+        isMarked = false;
         for (int at = text.indexOf('\r'); at < end; at = text.indexOf('\r', at + 1)) {
             if (text.regionMatches(true, at, LENGTH, 0, LENGTH.length())) {
                 bodyBytes = Integer.parseInt(text.substring(at + LENGTH.length(), text.indexOf('\r', at + 1))
                         .strip());
+            } else if (text.regionMatches(true, at, STALE, 0, STALE.length())) {
+                isMarked = true;
             } else if (text.regionMatches(true, at, CHUNKED, 0, CHUNKED.length())) {
                 throw new IllegalStateException("a response has no Content-Length:\n" + text);
             }
