@@ -26,6 +26,14 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} is not ready"
             runbook_url: docs/RUNBOOK.md#grapevinenotready
+        # The average also finds a node that is fresh now and then. GrapevineNotReady covers one that is loading.
+        - alert: GrapevineStale
+          expr: sum without (reason) (avg_over_time(grapevine_stale{reason!="loading"}[2m])) > 0.25
+          for: 3m
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.instance }} is stale, so it marks or refuses its answers"
+            runbook_url: docs/RUNBOOK.md#grapevinestale
         - alert: GrapevineMemberDead
           expr: max by (job, namespace) (grapevine_members{state="dead"}) > 0
           for: 15m

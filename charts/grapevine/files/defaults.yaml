@@ -67,6 +67,10 @@ redis:
     enabled: true
     masterName: mymaster
 
+# What a pod does while it may lack writes. mark adds the header Grapevine-Stale to its answers.
+# refuse answers 503 and takes the pod out of the Service, so no pod serves merged keys without a majority.
+whenStale: mark
+
 readiness:
   # true takes a pod out of the Service while it has no leader of the strong keys, or is far behind. Its merged keys then get no clients either.
   # auto is true if all keys are strong, and false otherwise.

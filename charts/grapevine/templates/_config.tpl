@@ -65,6 +65,13 @@ The hash leaves out strong.initialNodes, so that scaling restarts no pod.
 {{- if eq (toString $needsLeader) "auto" | ternary $areAllStrong (eq (toString $needsLeader) "true") }}true{{ end }}
 {{- end }}
 
+{{/* What the readiness probe requires beyond a ready node, as a query; empty for nothing. */}}
+{{- define "grapevine.readinessQuery" -}}
+{{- $strong := include "grapevine.needsLeader" . | empty | ternary "" "strong=true" }}
+{{- $whenStale := (.Values.config.http).whenStale | default .Values.whenStale | toString }}
+{{- list $strong (eq $whenStale "refuse" | ternary "fresh=true" "") | compact | join "&" }}
+{{- end }}
+
 {{/* Not empty if the pods keep their Raft log on a disk, be it the chart's volume or one of the user's. */}}
 {{- define "grapevine.hasDisks" -}}
 {{- $hasDisks := or .Values.disk.enabled (.Values.config.disk).directory }}

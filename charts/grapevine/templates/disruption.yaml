@@ -8,7 +8,7 @@ metadata:
     {{- include "grapevine.labels" . | nindent 4 }}
 spec:
   maxUnavailable: 1
-  unhealthyPodEvictionPolicy: {{ if include "grapevine.needsLeader" . }}IfHealthyBudget{{ else }}AlwaysAllow{{ end }}
+  unhealthyPodEvictionPolicy: {{ if include "grapevine.readinessQuery" . }}IfHealthyBudget{{ else }}AlwaysAllow{{ end }}
   selector:
     matchLabels:
       {{ include "grapevine.selector" . }}

@@ -154,6 +154,10 @@ spec:
             - name: DISK_DIRECTORY
               value: /var/lib/grapevine
             {{- end }}
+            {{- if eq .Values.whenStale "refuse" }}
+            - name: HTTP_WHEN_STALE
+              value: refuse
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -180,7 +184,7 @@ spec:
               protocol: TCP
             {{- end }}
             {{- end }}
-          {{- $ready := include "grapevine.needsLeader" . | empty | ternary "/health/ready" "/health/ready?strong=true" }}
+          {{- $ready := include "grapevine.readinessQuery" . | list "/health/ready" | compact | join "?" }}
           startupProbe:
             {{- dict "periodSeconds" 1 "timeoutSeconds" 2 "failureThreshold" 60
                 | list . "startupProbe" "/health/live" | include "grapevine.probe" | nindent 12 }}

@@ -16,7 +16,7 @@ patches:
           {
             "name": "${POD_NAME}",
             "cluster": "grapevine/${POD_NAMESPACE}",
-            "http":   { "host": "0.0.0.0", "port": 8080,
+            "http":   { "host": "0.0.0.0", "port": 8080, "whenStale": "${HTTP_WHEN_STALE:-}",
                         "tls": { "certificate": "${TLS_DIRECTORY}/tls.crt", "key": "${TLS_DIRECTORY}/tls.key",
                                  "optional": "${TLS_OPTIONAL:-false}" } },
             "access": { "anonymous": "${ACCESS_ANONYMOUS:-}",

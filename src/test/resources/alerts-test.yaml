@@ -41,6 +41,24 @@ tests:
               runbook_url: docs/RUNBOOK.md#grapevinedown
       - { eval_time: 10h, alertname: GrapevineDown, exp_alerts: *down }
 
+  - name: one node stays stale for changing reasons, one only for a moment, and one is loading
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_stale{job="g",instance="a",reason="isolated"}', values: "0x4 1 0 1 0 1 0x10" }
+      - { series: 'grapevine_stale{job="g",instance="a",reason="catching-up"}', values: "0x4 0 1 0 1 0 0x10" }
+      - { series: 'grapevine_stale{job="g",instance="b",reason="catching-up"}', values: "0x4 1 0x14" }
+      - { series: 'grapevine_stale{job="g",instance="c",reason="loading"}', values: "1x20" }
+    alert_rule_test:
+      - { eval_time: 7m, alertname: GrapevineStale }
+      - eval_time: 8m
+        alertname: GrapevineStale
+        exp_alerts:
+          - exp_labels: { job: g, instance: a, severity: warning }
+            exp_annotations:
+              summary: "a is stale, so it marks or refuses its answers"
+              runbook_url: docs/RUNBOOK.md#grapevinestale
+      - { eval_time: 15m, alertname: GrapevineStale }
+
   - name: Prometheus knows no node at all
     interval: 1m
     alert_rule_test:

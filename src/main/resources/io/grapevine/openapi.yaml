@@ -1695,7 +1695,8 @@ components:
     Grapevine-Stale:
       description: >-
         `true` if the node may lack writes that others have acknowledged, if a write gave up on all its peers, or if a
-        strong key was read without a leader. A write with this header has still happened.
+        strong key was read without a leader. A write with this header has still happened. With `http.whenStale`
+        set to `refuse`, such a response is replaced with 503, or with 504 if the request has written.
       schema: {type: string}
     Retry-After: {description: Seconds after which to try again., schema: {type: string}}
     Repr-Digest: {description: The SHA-256 of the value (RFC 9530)., schema: {type: string}}
@@ -2071,6 +2072,9 @@ components:
           description: >-
             Why the node may lack acknowledged writes: `isolated` (it reaches no majority), `loading` or `catching-up`.
             Null if it is fresh.
+        syncWrites:
+          type: boolean
+          description: Whether writes wait for the peers. False if the config says so, or the region is too large.
         entries: {type: integer, format: int64}
         bytes: {type: integer, format: int64}
         maxBytes: {type: integer, format: int64}

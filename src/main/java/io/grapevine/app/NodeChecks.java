@@ -56,6 +56,7 @@ final class NodeChecks implements LocalNode {
     private final Deque<Long> evictedCounts = new ArrayDeque<>(List.of(0L));
     private volatile long timer = -1;
     private volatile long unclaimedTimer = -1;
+    private volatile long stalenessTimer = -1;
 
     NodeChecks(NodeCore core, NodeConfig config, Reloader reloader, Cluster cluster, SnapshotCounters disk,
             @Nullable ServerTls tls, List<NodePart> parts) {
@@ -75,6 +76,8 @@ final class NodeChecks implements LocalNode {
     /** Blocks. */
     void start() {
         timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
+        StalenessLog log = new StalenessLog(this::whyNotSynchronous, driver::report);
+        stalenessTimer = vertx.setPeriodic(1_000, second -> log.onSecond(cluster.reportedStaleness()));
         PrefixWarnings.of(config).forEach(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "literal-prefix", warning)));
         StartupWarnings.unusedEvictionPolicy(config).ifPresent(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "unused-policy", warning)));
         if (unclaimed != null) {
@@ -86,6 +89,7 @@ final class NodeChecks implements LocalNode {
 
     void close() {
         vertx.cancelTimer(timer);
+        vertx.cancelTimer(stalenessTimer);
         vertx.cancelTimer(unclaimedTimer);
     }
 
@@ -132,6 +136,11 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.NOT_READY, "The node is not ready: " + readiness.reason() + ".",
                     "Wait if it has just started. Otherwise see GrapevineNotReady in the runbook."));
         }
+        String asyncReason = whyNotSynchronous();
+        if (asyncReason != null) {
+            findings.add(finding(Check.WRITES_ASYNC, "Writes do not wait for the peers: " + asyncReason + ".",
+                    "Run fewer nodes in each region, or accept that with cache.syncWrites: false."));
+        }
         if (cluster.snapshots().failing()) {
             findings.add(finding(Check.SNAPSHOTS_FAIL, "The last snapshot could not be written.",
                     "Free space in disk.directory, or repair the disk. The event snapshot-failed in the log has the reason."));
@@ -143,6 +152,11 @@ final class NodeChecks implements LocalNode {
             // This reads the directory, so it would hang with the disk.
             unclaimed.finding().ifPresent(findings::add);
         }
+    }
+
+    /** Null also if the config does not ask for synchronous writes. */
+    private @Nullable String whyNotSynchronous() {
+        return config.cache().syncWrites() ? cluster.view().whyNotSynchronous() : null;
     }
 
     private void checkPaths(List<Finding> findings) {

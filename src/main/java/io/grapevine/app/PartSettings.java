@@ -10,6 +10,7 @@ import io.grapevine.config.HttpConfig;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.Secret;
 import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WhenStale;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.disk.SnapshotSettings;
 import io.grapevine.http.exchange.HttpSettings;
@@ -100,6 +101,7 @@ public final class PartSettings {
         Duration maxAge = config.maxAge();
         return new HttpSettings(config.host(), config.port(), maxAge == null ? 0 : maxAge.toNanos())
                 .withHosts(config.hosts()).withOrigins(config.origins())
+                .withRefusalWhenStale(config.whenStale() == WhenStale.REFUSE)
                 .withIdleTimeout((int) config.idleTimeout().toMillis());
     }
 }

@@ -56,6 +56,9 @@ public final class SharedFields {
         fields.put("strong.voters", list(strong.voters().stream()));
         fields.put("strong.withoutQuorum", withoutQuorum == null ? UNSET : withoutQuorum.label());
         fields.put("sources", list(started.sources().stream().map(SourceConfig::prefix)));
+        if (started.http().enabled()) {
+            fields.put("http.whenStale", started.http().whenStale().label());
+        }
         RedisConfig redis = started.redis();
         if (redis.enabled()) {
             fields.put("redis.databases", String.valueOf(redis.databases()));

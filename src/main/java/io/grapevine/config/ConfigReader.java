@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -187,7 +188,9 @@ public final class ConfigReader {
                 section.flag("enabled", true),
                 tls(section.sectionOrNull("tls")),
                 section.duration("idleTimeout", "1m", HttpConfig.IDLE_TIMEOUT),
-                section.texts("origins", HttpConfig::isOrigin, HttpConfig.ORIGINS_ALLOWED));
+                section.texts("origins", HttpConfig::isOrigin, HttpConfig.ORIGINS_ALLOWED),
+                Objects.requireNonNullElse(
+                        section.choiceOrNull("whenStale", "mark", WhenStale::of, WhenStale.ALLOWED), WhenStale.MARK));
     }
 
     private static RedisConfig redis(ConfigSection section) {

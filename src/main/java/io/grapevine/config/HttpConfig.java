@@ -6,6 +6,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * @param idleTimeout after how long without traffic a connection is closed. It should exceed the idle timeout of a load
  *     balancer in front of the node. 1 minute to 1 day. Default 1 minute.
  * @param origins the origins, such as {@code https://shop.example}, whose web pages may call the API. Default none.
+ * @param whenStale whether a stale node marks its answers or refuses the requests. Default: it marks them.
  */
 public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<String> hosts, boolean enabled,
-        @Nullable TlsConfig tls, Duration idleTimeout, List<String> origins) {
+        @Nullable TlsConfig tls, Duration idleTimeout, List<String> origins, WhenStale whenStale) {
 
     static final String ORIGINS_ALLOWED =
             "an origin such as https://shop.example or http://localhost:3000, without a path or a wildcard";
@@ -47,6 +49,7 @@ public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<
         checkTexts("http.hosts", hosts, HostPort::isHost, HOSTS_ALLOWED);
         origins = List.copyOf(origins);
         checkTexts("http.origins", origins, HttpConfig::isOrigin, ORIGINS_ALLOWED);
+        Objects.requireNonNull(whenStale, "http.whenStale");
     }
 
     static boolean isOrigin(String text) {
@@ -57,6 +60,12 @@ public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<
         } catch (URISyntaxException e) {
             return false;
         }
+    }
+
+    /** Creates a config that marks stale answers. */
+    public HttpConfig(String host, int port, @Nullable Duration maxAge, List<String> hosts, boolean enabled,
+            @Nullable TlsConfig tls, Duration idleTimeout, List<String> origins) {
+        this(host, port, maxAge, hosts, enabled, tls, idleTimeout, origins, WhenStale.MARK);
     }
 
     /** Creates a config without origins. */
@@ -83,6 +92,8 @@ public record HttpConfig(String host, int port, @Nullable Duration maxAge, List<
 
     /** On a free port of this machine, if there is one at all. Without the certificate, which may not be there. */
     HttpConfig forTest() {
-        return enabled ? new HttpConfig("127.0.0.1", 0, maxAge, hosts, true, null, idleTimeout, origins) : this;
+        return enabled
+                ? new HttpConfig("127.0.0.1", 0, maxAge, hosts, true, null, idleTimeout, origins, whenStale)
+                : this;
     }
 }

@@ -104,7 +104,7 @@ final class RequestDispatcher {
         }
         if (exchange.route() != Route.UNLISTED) {
             loop.watch().onAdmitted(exchange);
-            routes.dispatch(exchange);
+            exchange.staleness().admit(() -> routes.dispatch(exchange));
         } else if (exchange.path().equals("*") && exchange.method() == HttpMethod.OPTIONS) {
             exchange.header(HttpHeaders.ALLOW, "GET, HEAD, PUT, POST, DELETE, OPTIONS").answer(204);
         } else {

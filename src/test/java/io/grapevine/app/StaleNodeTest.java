@@ -3,9 +3,11 @@ package io.grapevine.app;
 import static io.grapevine.testkit.Patience.soon;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.config.ConfigException;
 import io.grapevine.config.ConfigReader;
+import io.grapevine.config.NodeConfig;
 import io.grapevine.node.Node;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.FeedClient;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -88,12 +91,17 @@ final class StaleNodeTest {
     }
 
     private void start(int size) throws ConfigException {
+        start(size, config -> {});
+    }
+
+    private void start(int size, Consumer<ConfigText> edit) throws ConfigException {
         List<Integer> ports = Ports.free(size);
         for (int i = 0; i < size; i++) {
             ConfigText config = new ConfigText("node-" + i)
                     .gossipPort(ports.get(i))
                     .seeds(ports)
                     .maxBytes(16 << 20);
+            edit.accept(config);
             nodes.add(StandaloneNode.start(
                     ConfigReader.ofProcess().parse("test", config.root().toString())));
         }
@@ -161,10 +169,9 @@ final class StaleNodeTest {
                 assertThat(call("GET " + path, "")).as(path).contains(STALE, NO_STORE);
             }
             assertThat(http(0).ready()).isEqualTo(200);
-            assertThat(call("GET /health/ready?fresh=true", ""))
-                    .startsWith("http/1.1 503")
-                    .contains("isolated one");
-            assertThat(http(0).cluster().at("/self/stale").asText()).isEqualTo("isolated");
+            soon().until(() -> http(0).cluster().at("/self/stale").asText().equals("isolated"));
+            assertThat(call("GET /metrics", ""))
+                    .contains("grapevine_stale{reason=\"isolated\"} 1", "grapevine_stale{reason=\"loading\"} 0");
             assertThat(call("GET /v1/entries/a", "", "Grapevine-Read: majority"))
                     .startsWith("http/1.1 503")
                     .contains("isolated one");
@@ -176,7 +183,95 @@ final class StaleNodeTest {
             thaw.complete(true);
             awaitKind(feed, "fresh");
             soon().until(() -> !call(TOUCH, "").contains(STALE));
+
+            nodes.get(1).kill();
+            nodes.get(2).kill();
+            CompletableFuture<Void> ended = CompletableFuture.runAsync(() -> awaitKind(feed, "end"));
+            soon().until(() -> call("GET /health/ready?fresh=true", "").contains("isolated one") && ended.isDone());
+            ended.join();
         }
+    }
+
+    @Test
+    void aRefusingNodeSendsErrorsInPlaceOfMarkedAnswers() throws Exception {
+        start(2, config -> config.http().put("whenStale", "refuse"));
+        assertThat(http(0).cluster().at("/self/syncWrites").asBoolean()).isTrue();
+        soon().until(() -> http(0).put("a", "v") < 300);
+        try (Connection puts = new Connection();
+                Connection additions = new Connection();
+                FeedClient feed = FeedClient.ofLines(node(0).http().port(), "prefix=")) {
+            freeze(1);
+            puts.send("PUT /v1/entries/put", "w");
+            additions.send("POST /v1/counters/sum?add=1", "");
+            assertTellsWhetherItWrote(puts.response(), "put");
+            assertTellsWhetherItWrote(additions.response(), "sum");
+            if (feed.head().contains(" 200 ")) {
+                awaitKind(feed, "end");
+            }
+        }
+        soon().until(() -> !isFresh(http(0)));
+        String digest = http(0).digest();
+        String keys = "{\"entries\":[{\"key\":\"a\"}]}";
+        assertThat(List.of(
+                        call("GET /v1/entries/a", ""),
+                        call("GET /v1/entries/a", "", "If-None-Match: *"),
+                        call("GET /v1/entries/none", ""),
+                        call("PUT /v1/entries/a", "w"),
+                        call("DELETE /v1/entries/a", ""),
+                        call("POST /v1/counters/n?add=1", ""),
+                        call("POST /v1/batch/get", keys),
+                        call("POST /v1/batch/delete", keys),
+                        call("GET /v1/entries", ""),
+                        call("DELETE /v1/entries?all=true", ""),
+                        call("GET /v1/changes", ""),
+                        call("POST /v1/redis", "[\"DEL\",\"a\"]"),
+                        call("PUT /cache/a", "{}"),
+                        call("POST /set", "{\"key\":\"a\",\"value\":1,\"ttl\":60}")))
+                .allSatisfy(response -> assertThat(response)
+                        .startsWith("http/1.1 503")
+                        .contains(CLOSE, "grapevine-refused: true", "http.whenstale"));
+        assertThat(http(0).digest()).isEqualTo(digest);
+        assertThat(call("GET /v1/changes", "", "Accept: text/event-stream")).contains(" 200 ", CLOSE, "retry: 1000");
+        for (String path : List.of("/health/ready", "/metrics", "/cache/members")) {
+            assertThat(call("GET " + path, "")).startsWith("http/1.1 200");
+        }
+
+        thaw.complete(true);
+        soon().until(() -> call("GET /v1/entries/a", "").endsWith("\r\n\r\nv"));
+    }
+
+    /** On a busy machine, the node may have been stale before the write arrived. */
+    private void assertTellsWhetherItWrote(String response, String key) {
+        assertThat(response)
+                .startsWith(node(0).cache().get(key) == null ? "http/1.1 503" : "http/1.1 504")
+                .doesNotContain("etag");
+    }
+
+    @Test
+    void aRefusingNodeServesStrongKeysThatItsLeaderConfirms() throws Exception {
+        start(2, config -> {
+            config.http().put("whenStale", "refuse");
+            config.strong().putArray("keys").add("s:");
+            config.strong().putArray("voters").add("node-0");
+        });
+        soon().until(() -> http(1).put("s:a", "old") < 300);
+        http(1).must("POST", "/v1/cluster/disconnect", new byte[0]);
+        soon().until(() -> http(1).getEntry("s:a").statusCode() == 503);
+        node(0).driver().run((node, now) -> node.onRestoring());
+        soon().until(() -> !isFresh(http(0)));
+
+        soon().until(() -> http(0).put("s:a", "new") == 204);
+        assertThat(call("GET /v1/entries/s:a", "")).doesNotContain(STALE).endsWith("new");
+        assertThat(call("POST /v1/batch/get", "{\"entries\":[{\"key\":\"s:a\"}]}"))
+                .startsWith("http/1.1 200");
+        assertThat(call("GET /v1/entries/merged", "")).startsWith("http/1.1 503");
+    }
+
+    @Test
+    void aWrongSettingNamesTheAllowedOnes() {
+        assertThatThrownBy(() ->
+                        NodeConfig.builder("a").set("http.whenStale", "fail").build())
+                .hasMessageContainingAll("http.whenStale", "fail", "allowed: mark or refuse");
     }
 
     @Test

@@ -222,7 +222,7 @@ final class ConfigReaderTest {
         assertThat(problem("http", "'hossts':true"))
                 .isEqualTo("n.json: http.hossts: found an unknown field, true or false; "
                         + "allowed: host, port, maxAge, hosts, enabled, tls,"
-                        + " idleTimeout, origins; nearest known name: http.hosts");
+                        + " idleTimeout, origins, whenStale; nearest known name: http.hosts");
         assertThat(problems("{'name':'a','gosip':{'port':1}}"))
                 .containsExactly("n.json: gosip: found an unknown field, an object; allowed: name, cluster, http,"
                         + " redis, gossip, cache, disk, blobs, atomic, strong, log, access, limits, sources, logLevel; nearest known name: gossip");

@@ -11,6 +11,7 @@ import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WhenStale;
 import io.grapevine.config.WithoutQuorum;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.Slow;
@@ -76,12 +77,27 @@ final class ChartTest {
         assertSame(Chart.render("grapevine", "--set=readiness.needsLeader=true"), Manifests.of(overlay));
     }
 
+    @Test
+    void refusingWhenStaleIsWhatTheComponentDoes(@TempDir Path overlay) throws Exception {
+        Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
+                kind: Kustomization
+                resources: [%1$s/base]
+                components: [%1$s/components/refuse-stale]
+                """, Manifests.TOP.toAbsolutePath()));
+        Manifests chart = Chart.render("grapevine", "--set=whenStale=refuse");
+        assertSame(chart, Manifests.of(overlay));
+        assertThat(config(chart.pod()).http().whenStale()).isEqualTo(WhenStale.REFUSE);
+        assertThat(Chart.template("grapevine", "--set=whenStale=fail").output()).contains("mark", "refuse");
+    }
+
     /** Without a leader, all pods fail that probe, and a drain must not take that as leave to evict them all. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             strong.keys=true                                | /health/ready?strong=true | IfHealthyBudget
             config.strong.keys=true                         | /health/ready?strong=true | IfHealthyBudget
             strong.keys=true,strong.except={stats:}         | /health/ready             | AlwaysAllow
+            config.http.whenStale=refuse                    | /health/ready?fresh=true  | IfHealthyBudget
+            strong.keys=true,whenStale=refuse               | /health/ready?strong=true&fresh=true | IfHealthyBudget
             strong.keys={bull:}                             | /health/ready             | AlwaysAllow
             redis.strong=true                               | /health/ready?strong=true | IfHealthyBudget
             config.redis.strong=true                        | /health/ready?strong=true | IfHealthyBudget

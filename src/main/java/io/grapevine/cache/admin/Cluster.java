@@ -34,6 +34,9 @@ public final class Cluster {
     /** For a node without a disk. */
     public static final Supplier<CompletionStage<Void>> NO_SAVE = () -> CompletableFuture.failedFuture(new IOException("disk.directory is not set"));
 
+    /** How long the result of a readiness probe counts: the default period of Kubernetes. */
+    private static final long PROBE_PERIOD_NANOS = 10_000_000_000L;
+
     private final NodeDriver driver;
     private final Supplier<SnapshotStatus> snapshots;
     private final Supplier<CompletionStage<Void>> save;
@@ -41,6 +44,7 @@ public final class Cluster {
     private boolean heldByOperator;
     private boolean started;
     private volatile boolean isDraining;
+    private volatile long probeFailedNanos;
 
     /** @param connectAtStart {@code gossip.connect} of the config */
     public Cluster(NodeDriver driver, boolean connectAtStart) {
@@ -57,6 +61,7 @@ public final class Cluster {
         this.snapshots = snapshots;
         this.save = save;
         this.started = connectAtStart;
+        this.probeFailedNanos = driver.nanos() - PROBE_PERIOD_NANOS;
     }
 
     /** This node, and what it knows of the other members. */
@@ -105,6 +110,31 @@ public final class Cluster {
     /** The same for a caller that has just read the node's clock. */
     public Staleness staleness(long nanos) {
         return driver.staleness().at(nanos);
+    }
+
+    /** As {@link #staleness()}, for monitoring: an idle node that has not asked for a lease is not stale. */
+    public Staleness reportedStaleness() {
+        return driver.staleness().reported(driver.nanos());
+    }
+
+    /** Notes that the node has a client. Returns whether it lacks a lease but expects one. Needs no lock. */
+    public boolean isSettling(long nanos) {
+        return driver.staleness().isSettling(nanos);
+    }
+
+    /** Runs an action on any thread, when the node has that lease or has waited long enough. It must not block. */
+    public void whenSettled(Runnable action) {
+        driver.whenSettled(action);
+    }
+
+    /** A readiness probe has failed, which may have asked for more than {@link #readiness}. */
+    public void onProbeFailed() {
+        probeFailedNanos = driver.nanos();
+    }
+
+    /** Whether a load balancer has reason to send new clients to the other nodes. */
+    public boolean isOutOfService() {
+        return releasesClients() && (driver.nanos() - probeFailedNanos < PROBE_PERIOD_NANOS || !readiness().ready());
     }
 
     /** Whether this node is stale or unready, and its clients had better connect to another one. Needs no lock. */

@@ -133,6 +133,11 @@ public final class ReplyGate {
             }
         }
 
+        /** The value of {@code cache.syncWrites}. */
+        public boolean syncsWrites() {
+            return syncsWrites;
+        }
+
         /** Whether this event loop has written since it last asked, or held a reply. Asked after a handler has run. */
         public boolean takeWritten() {
             return driver.takeWritten();

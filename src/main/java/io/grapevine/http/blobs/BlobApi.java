@@ -121,11 +121,11 @@ final class BlobApi {
         }
         long declared = BodyReader.declaredBytes(headers.get(HttpHeaders.CONTENT_LENGTH));
         // The body waits until the holders are ready for it.
-        request.pause();
+        exchange.pauseRequest();
         service.upload(key, options, declared).onComplete(begun -> {
             if (begun.failed()) {
                 refuse(exchange, begun.cause());
-                request.resume();
+                exchange.resumeRequest();
             } else {
                 new BlobBody(exchange, begun.result(), loop.settings().bodyTimeoutMillis()).begin();
             }

@@ -47,7 +47,7 @@ final class BlobBody {
         timer = exchange.loop().vertx().setPeriodic(CHECK_MILLIS, id -> refuseIfOverdue());
         request.handler(this::onChunk).endHandler(end -> onEnd()).exceptionHandler(failure -> onDisconnected());
         exchange.onClose(this::onDisconnected);
-        request.resume();
+        exchange.resumeRequest();
     }
 
     private void onChunk(Buffer chunk) {

@@ -25,6 +25,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP interface of Gossip-Cache: {@code /set}, {@code /get/{key}} and {@code /delete/{key}}. For one event loop. */
@@ -70,7 +71,8 @@ public final class GossipCacheApi {
             return;
         }
         AccessGuard accessGuard = AccessGuard.of(loop);
-        if (accessGuard != null && !accessGuard.mayWrite(exchange, request.key())) {
+        if (accessGuard != null && !accessGuard.mayWrite(exchange, request.key())
+                || !exchange.staleness().admitKeys(Stream.of(request.key()))) {
             return;
         }
         byte[] value = request.value();

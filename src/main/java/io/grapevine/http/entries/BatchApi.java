@@ -75,6 +75,8 @@ public final class BatchApi {
         long inputBytes = bodyBytes + (long) ITEM_BYTES * items.size();
         if (items.size() > BatchItem.MAX_COUNT) {
             exchange.refuse(413, tooLong);
+        } else if (!exchange.staleness().admitKeys(items.stream().map(item -> item.key))) {
+            return;
         } else if (exchange.route() == Route.BATCH_GET) {
             checkSourceKeys(items, asked);
             exchange.memory().runRead(inputBytes, () -> BatchRead.begin(exchange, consistent, asked, items));

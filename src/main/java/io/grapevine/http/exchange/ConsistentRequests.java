@@ -55,7 +55,7 @@ public final class ConsistentRequests {
         run(exchange, asked, key, false, request -> {
             CacheEntry entry = asked.read() != null && request != null ? request.confirmed() : cache.get(key, cache.nanos());
             if (asked.read() == Acks.MAJORITY) {
-                exchange.onConfirmed();
+                exchange.staleness().onConfirmed();
             }
             return () -> exchange.runGuarded(() -> answer.send(entry));
         });

@@ -77,6 +77,7 @@ public final class HttpExchange {
     private Route route;
     private long begunNanos;
     private final ExchangeMemory memory = new ExchangeMemory(this);
+    private final ExchangeStaleness staleness;
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
     private RetryHeaders retryHeaders = RetryHeaders.NONE;
@@ -93,10 +94,8 @@ public final class HttpExchange {
     private boolean closing;
     /** Whether the response is complete, although some of its parts may still have to be sent. */
     private boolean isAnswered;
-    /** The node's state when the request arrived. It may have caught up by the time of the response. */
-    private Staleness staleness;
-    /** Whether the leader or a majority has confirmed the answer, so that the state of this node does not matter. */
-    private boolean isConfirmed;
+    /** How many waits keep the body from being read. */
+    private int pauseCount;
     /** Null until something waits for the stream or connection to close. */
     private @Nullable List<Runnable> closeListeners;
     /** Sends the response that waits at the {@link ReplyGate}. */
@@ -109,10 +108,10 @@ public final class HttpExchange {
         this.request = request;
         this.route = route;
         this.begunNanos = loop.cache().nanos();
-        this.staleness = loop.service().cluster().staleness(begunNanos);
+        this.staleness = new ExchangeStaleness(this, loop.service().cluster());
     }
 
-    /** When the head of the request had arrived, or its wait for memory had ended, by the clock of the cache. */
+    /** When the head of the request had arrived, or its wait for memory or a lease had ended, by the cache's clock. */
     public long begunNanos() {
         return begunNanos;
     }
@@ -142,6 +141,24 @@ public final class HttpExchange {
 
     public ExchangeMemory memory() {
         return memory;
+    }
+
+    public ExchangeStaleness staleness() {
+        return staleness;
+    }
+
+    /** Holds back the body while the request waits for its handler. */
+    public void pauseRequest() {
+        if (pauseCount++ == 0) {
+            request.pause();
+        }
+    }
+
+    /** Ends one {@link #pauseRequest}. To be called after the next step, which sets the handlers for the body. */
+    public void resumeRequest() {
+        if (--pauseCount == 0) {
+            request.resume();
+        }
     }
 
     public Route route() {
@@ -254,7 +271,7 @@ public final class HttpExchange {
             return;
         }
         memory.admitResponse(0);
-        if (claimWrites() && hold(() -> answer(status))) {
+        if (claimWrites() && hold(() -> answer(status)) || staleness.replaces(status)) {
             return;
         }
         HttpServerResponse response = response();
@@ -284,7 +301,8 @@ public final class HttpExchange {
     public void answer(int status, AsciiString contentType, ByteBuf body) {
         if (isHead() || body.readableBytes() > BufferBudget.FREE_BYTES) {
             answer(status, contentType, new ResponseBody(0).add(body));
-        } else if (admits(0) && !(claimWrites() && hold(() -> answer(status, contentType, body)))) {
+        } else if (admits(0) && !(claimWrites() && hold(() -> answer(status, contentType, body)))
+                && !staleness.replaces(status)) {
             beginBody(status, contentType, body.readableBytes());
             watch(response().end(BufferInternal.buffer(body)));
             onAnswered(status);
@@ -295,7 +313,8 @@ public final class HttpExchange {
     /** Sends a body, no faster than the client takes it. A read that finds no memory for it runs again later. */
     public void answer(int status, AsciiString contentType, ResponseBody body) {
         if (!admits(isHead() ? 0 : body.heldBytes())
-                || claimWrites() && hold(() -> answer(status, contentType, body))) {
+                || claimWrites() && hold(() -> answer(status, contentType, body))
+                || staleness.replaces(status)) {
             return;
         }
         beginBody(status, contentType, body.length());
@@ -514,7 +533,7 @@ public final class HttpExchange {
                 fail(failure);
             } else {
                 skipSync();
-                onConfirmed();
+                staleness.onConfirmed();
                 runGuarded(() -> then.accept(result));
             }
         });
@@ -565,20 +584,9 @@ public final class HttpExchange {
 
     // ---- staleness
 
-    /** The leader of the strong keys or a majority of the members has confirmed the answer. */
-    void onConfirmed() {
-        isConfirmed = true;
-        staleness = Staleness.FRESH;
-    }
-
-    /** The answer comes from strong keys that this node has not loaded yet. */
-    void onStrongKeysLoading() {
-        staleness = Staleness.LOADING;
-    }
-
     /** Whether a key that this node lacks may only not have been loaded yet. */
     public boolean isLoading() {
-        return staleness == Staleness.LOADING;
+        return staleness.isLoading();
     }
 
     /** For a request whose answer would rest on a missing key. Returns whether it has refused the request. */
@@ -597,21 +605,11 @@ public final class HttpExchange {
      * @return false if the caller has to send the whole response
      */
     public boolean tryAnswerNotModified() {
-        if (isStale()) {
+        if (staleness.isMarked()) {
             return false;
         }
         answer(304);
         return true;
-    }
-
-    private boolean isStale() {
-        if (response().headers().contains(ConsistencyHeaders.STALE)) {
-            return true;
-        } else if (isConfirmed || !route.usesLocalCopy()) {
-            return false;
-        }
-        Staleness current = loop.service().cluster().staleness();
-        return staleness.isStale() || (route.changes(method()) ? current.marksWrites() : current.isStale());
     }
 
     // ---- refusals, in the format of the API
@@ -626,7 +624,8 @@ public final class HttpExchange {
     /** A node that misses the others cannot tell whether they have failed. Its client can find out. */
     private String withIsolation(int status, String detail) {
         boolean missesOthers = (status == 503 || status == 504) && route.isWatched(method())
-                && loop.service().cluster().staleness() == Staleness.ISOLATED;
+                && loop.service().cluster().reportedStaleness() == Staleness.ISOLATED
+                && !detail.startsWith(Staleness.ISOLATED.reason());
         return missesOthers ? detail + " (" + Staleness.ISOLATED.reason() + ", and another node can answer)" : detail;
     }
 
@@ -740,7 +739,7 @@ public final class HttpExchange {
         }
     }
 
-    /** Repeats a step that has waited for memory. It must not see entries that have expired meanwhile. */
+    /** Runs a step that has waited for memory or a lease. It must not see entries that have expired meanwhile. */
     void runAgain(Step step) {
         begunNanos = loop.cache().nanos();
         // What the event loop has written meanwhile is not this request's.
@@ -758,8 +757,8 @@ public final class HttpExchange {
         if (status == 503 && !isOutcomeUnknown) {
             response.putHeader(RetryHeaders.REFUSED, "true");
         }
-        // For a 304, tryAnswerNotModified has just found the node fresh.
-        if (status != 304 && isStale()) {
+        staleness.end();
+        if (staleness.isMarked()) {
             String cacheControl = Freshness.ofStale(response.headers().get(HttpHeaders.CACHE_CONTROL));
             response.putHeader(ConsistencyHeaders.STALE, "true").putHeader(HttpHeaders.CACHE_CONTROL, cacheControl);
         }

@@ -58,6 +58,7 @@ public final class HttpLoop {
     private final LogThrottle cut = new LogThrottle(LOG_EVERY_NANOS);
     private AsciiString date;
     private Runnable ignoredKeyListener = () -> {};
+    private int openWriteCount;
 
     public HttpLoop(Vertx vertx, HttpService service, HttpSettings settings) {
         this.vertx = vertx;
@@ -87,6 +88,11 @@ public final class HttpLoop {
 
     public ByteKeyCache cache() {
         return service.cache();
+    }
+
+    /** Counts writes without a response. They keep the node's lease alive, because an upload can take minutes. */
+    void addOpenWrites(int count) {
+        openWriteCount += count;
     }
 
     public HttpSettings settings() {
@@ -219,6 +225,9 @@ public final class HttpLoop {
 
     /** Called once a second. */
     public void onSecond() {
+        if (openWriteCount > 0) {
+            service.cluster().isSettling(cache().nanos());
+        }
         date = currentDate();
         responseTimeouts.check(System.nanoTime());
         bodies.refuseOverdue(System.nanoTime(), responseTimeouts.isBudgetShort());

@@ -14,6 +14,7 @@ import java.util.List;
  * @param drainTimeoutMillis how long requests in flight may take when the port closes; at least 0
  * @param hosts names, besides {@code localhost}, by which browsers may call the node
  * @param origins the origins whose web pages may call the node
+ * @param refusesWhenStale whether an error replaces each answer that would be marked as stale
  */
 public record HttpSettings(
         String host,
@@ -23,7 +24,8 @@ public record HttpSettings(
         int bodyTimeoutMillis,
         int drainTimeoutMillis,
         List<String> hosts,
-        List<String> origins) {
+        List<String> origins,
+        boolean refusesWhenStale) {
 
     /** The longest request line: a key of 1,024 bytes takes 3,072 characters, and a page's query has two of them. */
     public static final int MAX_REQUEST_LINE_BYTES = 8_192;
@@ -52,7 +54,8 @@ public record HttpSettings(
     /** Creates settings without host names for browsers. */
     public HttpSettings(
             String host, int port, long maxAgeNanos, int idleTimeoutMillis, int bodyTimeoutMillis, int drainTimeoutMillis) {
-        this(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis, List.of(), List.of());
+        this(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis,
+                List.of(), List.of(), false);
     }
 
     /** Creates settings with timeouts of 60 s for idle connections and for bodies, and 5 s to drain. */
@@ -61,16 +64,23 @@ public record HttpSettings(
     }
 
     public HttpSettings withHosts(List<String> names) {
-        return new HttpSettings(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis, names, origins);
+        return new HttpSettings(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis,
+                names, origins, refusesWhenStale);
     }
 
     public HttpSettings withOrigins(List<String> listed) {
-        return new HttpSettings(
-                host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis, hosts, listed);
+        return new HttpSettings(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis,
+                hosts, listed, refusesWhenStale);
     }
 
     public HttpSettings withIdleTimeout(int millis) {
-        return new HttpSettings(host, port, maxAgeNanos, millis, bodyTimeoutMillis, drainTimeoutMillis, hosts, origins);
+        return new HttpSettings(host, port, maxAgeNanos, millis, bodyTimeoutMillis, drainTimeoutMillis,
+                hosts, origins, refusesWhenStale);
+    }
+
+    public HttpSettings withRefusalWhenStale(boolean refuses) {
+        return new HttpSettings(host, port, maxAgeNanos, idleTimeoutMillis, bodyTimeoutMillis, drainTimeoutMillis,
+                hosts, origins, refuses);
     }
 
     /** How long a transfer may stop while other requests lack its memory. They can wait for several such transfers. */

@@ -103,7 +103,7 @@ public final class StrongRead {
             end(() -> {
                 exchange.header(ConsistencyHeaders.STALE, "true");
                 if (exchange.loop().service().cluster().isLoading()) {
-                    exchange.onStrongKeysLoading();
+                    exchange.staleness().onStrongKeysLoading();
                 }
                 readHere();
             });
@@ -121,7 +121,7 @@ public final class StrongRead {
     /** A scan may also meet merged keys, of which the leader knows nothing. */
     private void confirmKey() {
         if (key != null) {
-            exchange.onConfirmed();
+            exchange.staleness().onConfirmed();
         }
     }
 

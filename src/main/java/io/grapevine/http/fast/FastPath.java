@@ -81,7 +81,7 @@ public final class FastPath extends ChannelDuplexHandler {
         this.shared = shared;
         this.isEnabled = isEnabled;
         // Responses are written below the encoder of Vert.x, because they are encoded already.
-        this.responses = new ResponseBuffer(pipeline.context(HttpResponseEncoder.class), this::marksWrites);
+        this.responses = new ResponseBuffer(pipeline.context(HttpResponseEncoder.class), shared);
         this.vertx = new VertxRequests(responses);
         RequestDecoder decoder = isEnabled ? pipeline.get(RequestDecoder.class) : null;
         this.plain = new PlainRequests(pipeline.channel(), shared, decoder, responses, vertx, this::onReleased);
@@ -186,11 +186,6 @@ public final class FastPath extends ChannelDuplexHandler {
     }
 
     // ---- responses
-
-    private boolean marksWrites() {
-        FastPathLoop loop = shared.get();
-        return loop != null && loop.loop().service().cluster().staleness().marksWrites();
-    }
 
     /** The responses to some writes may leave. After the last of them, what has waited behind them goes on. */
     private void onReleased() {

@@ -7,10 +7,13 @@ import io.grapevine.cache.Precondition;
 import io.grapevine.cache.SourceServers;
 import io.grapevine.cache.SourceServers.SourceValue;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.http.entries.NativeApi;
 import io.grapevine.http.entries.NotFoundBody;
 import io.grapevine.http.entries.WriteOptionsParser;
+import io.grapevine.http.exchange.ExchangeStaleness;
 import io.grapevine.http.exchange.HttpLoop;
+import io.grapevine.http.exchange.Problem;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.MediaType;
@@ -23,6 +26,7 @@ import io.vertx.core.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +42,7 @@ public final class FastPathEntries {
     private static final byte[] CREATED = "HTTP/1.1 201 Created".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NO_CONTENT = "HTTP/1.1 204 No Content".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NOT_FOUND = "HTTP/1.1 404 Not Found".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] GATEWAY_TIMEOUT = "HTTP/1.1 504 Gateway Timeout".getBytes(StandardCharsets.US_ASCII);
 
     private final HttpLoop loop;
     private final ByteKeyCache cache;
@@ -100,9 +105,22 @@ public final class FastPathEntries {
         }
     }
 
+    /** The node's state for a request that has read nothing yet; null if Vert.x has to delay or refuse it. */
+    private @Nullable Staleness admit(long nanos) {
+        Cluster cluster = loop.service().cluster();
+        if (cluster.isSettling(nanos)) {
+            return null;
+        }
+        Staleness staleness = cluster.staleness(nanos);
+        return staleness.isStale() && loop.settings().refusesWhenStale() ? null : staleness;
+    }
+
     private boolean answerGet(byte[] key, boolean keepAlive) {
         long nanos = nanos();
-        Staleness staleness = loop.service().cluster().staleness(nanos);
+        Staleness staleness = admit(nanos);
+        if (staleness == null) {
+            return false;
+        }
         KeyOwner owner = cache.owners().of(key);
         if (owner == KeyOwner.SOURCE) {
             SourceServers sources = Objects.requireNonNull(cache.owners().sources());
@@ -176,7 +194,7 @@ public final class FastPathEntries {
                 part.getBytes(part.readerIndex(), packed, at, part.readableBytes());
                 at += part.readableBytes();
             }
-            return new FastPathPut(unused -> request, packed, options, nanos());
+            return admitPut(unused -> request, packed, options);
         } catch (BadRequestException | RuntimeException | Error e) {
             return null;
         }
@@ -189,13 +207,20 @@ public final class FastPathEntries {
             return null;
         }
         System.arraycopy(bytes, from, packed, packed.length - length, length);
-        return new FastPathPut(template, packed, template.options(), nanos());
+        return admitPut(template, packed, template.options());
+    }
+
+    private @Nullable FastPathPut admitPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options) {
+        long nanos = nanos();
+        Staleness staleness = admit(nanos);
+        return staleness == null || staleness == Staleness.LOADING && options.ttlNanos() == WriteOptions.KEEP_TTL
+                ? null
+                : new FastPathPut(request, packed, options, nanos, staleness.isStale());
     }
 
     /** The entry with room for a value of this length; null if the write is not a plain one of this node, or is refused. */
     private byte @Nullable [] pack(byte[] key, WriteOptions options, int length) {
-        boolean isPlain = length <= cache.maxValueBytes() && cache.owners().allowsBatchedWrite(key)
-                && (options.ttlNanos() != WriteOptions.KEEP_TTL || loop.service().cluster().staleness() != Staleness.LOADING);
+        boolean isPlain = length <= cache.maxValueBytes() && cache.owners().allowsBatchedWrite(key);
         return isPlain ? ByteKeyCache.pack(key, 0, key.length, options.contentType(), length) : null;
     }
 
@@ -221,6 +246,17 @@ public final class FastPathEntries {
             loop.onIdempotencyKeyIgnored();
         }
         count(HttpMethod.PUT, created ? 201 : 204, nanos - put.sinceNanos(), 1);
+        return encoder;
+    }
+
+    /** Encodes the 504 that replaces a marked response to a write; null if such responses are sent. */
+    @Nullable ResponseEncoder unconfirmedWrite() {
+        if (!loop.settings().refusesWhenStale()) {
+            return null;
+        }
+        byte[] problem = Problem.bytes(504, ExchangeStaleness.UNCONFIRMED_WRITE, "", "");
+        encoder.begin(GATEWAY_TIMEOUT).untrusted().date(loop.date()).staleIf(true).noCache(true)
+                .contentType(MediaType.PROBLEM).contentLength(problem.length).end(problem, 0, problem.length);
         return encoder;
     }
 

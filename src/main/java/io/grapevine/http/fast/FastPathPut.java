@@ -16,6 +16,7 @@ final class FastPathPut extends Put {
 
     private final Function<byte[], HttpRequest> request;
     private final long sinceNanos;
+    private final boolean wasStale;
     private @Nullable String caller;
     private long deadlineMillis = WriteAttempt.NO_DEADLINE;
     private boolean hasIdempotencyKey;
@@ -26,11 +27,14 @@ final class FastPathPut extends Put {
      * @param request returns the request for a key, if Vert.x has to handle it
      * @param packed as in {@link Put}
      * @param sinceNanos when the request was complete
+     * @param wasStale whether the node was stale then
      */
-    FastPathPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options, long sinceNanos) {
+    FastPathPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options, long sinceNanos,
+            boolean wasStale) {
         super(packed, options);
         this.request = request;
         this.sinceNanos = sinceNanos;
+        this.wasStale = wasStale;
     }
 
     /** Sets who sent the request. */
@@ -79,6 +83,10 @@ final class FastPathPut extends Put {
             head.headers().set(RetryHeaders.IDEMPOTENCY_KEY, idempotencyKey);
         }
         return head;
+    }
+
+    boolean wasStale() {
+        return wasStale;
     }
 
     long sinceNanos() {

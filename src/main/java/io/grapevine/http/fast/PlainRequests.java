@@ -225,7 +225,7 @@ final class PlainRequests {
             long nanos = loop.loop().cache().nanos() + loop.loop().cache().writeDelayNanos();
             for (FastPathPut put = puts.poll(); put != null; put = puts.poll()) {
                 if (put.isDone()) {
-                    responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive));
+                    responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive), put.wasStale());
                     long slowNanos = loop.entries().takeSlowNanos();
                     if (slowNanos >= 0) {
                         loop.loop().watch().onSlow(channel, HttpMethod.PUT, put.key(), slowNanos);

@@ -4,7 +4,7 @@ import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.Arrays;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,30 +22,33 @@ final class ResponseBuffer {
     private static final int END_OF_HEAD_BYTES = 4;
 
     private final ChannelHandlerContext below;
-    private final BooleanSupplier marksWrites;
-    /** Where the last header of each response to a write ends in {@link #bytes}. */
-    private int[] writeEnds = {};
+    private final Supplier<@Nullable FastPathLoop> shared;
+    /** Where each response to a write begins and ends in {@link #bytes}, in pairs. */
+    private int[] writeBounds = {};
+    /** Whether the node was stale when one of those writes began or was released. All of them are marked then. */
+    private boolean marksWrites;
     private int writeCount;
     private @Nullable ByteBuf bytes;
     /** How many calls of {@link #hold} await their {@link #release}. */
     private int holdCount;
     private boolean isPaused;
 
-    /**
-     * @param below the context that writes encoded bytes
-     * @param marksWrites whether responses to writes are marked as stale. That is known only when they leave
-     */
-    ResponseBuffer(ChannelHandlerContext below, BooleanSupplier marksWrites) {
+    /** @param below the context that writes encoded bytes */
+    ResponseBuffer(ChannelHandlerContext below, Supplier<@Nullable FastPathLoop> shared) {
         this.below = below;
-        this.marksWrites = marksWrites;
+        this.shared = shared;
     }
 
-    /** Adds the response to a write, which has no body. */
-    void addWrite(ResponseEncoder answer) {
-        if (writeCount == writeEnds.length) {
-            writeEnds = Arrays.copyOf(writeEnds, 2 * writeCount + 1);
+    /** Adds the response to a write, which has no body. Whether it is marked is known only when it leaves. */
+    void addWrite(ResponseEncoder answer, boolean wasStale) {
+        if (2 * writeCount == writeBounds.length) {
+            writeBounds = Arrays.copyOf(writeBounds, 4 * writeCount + 2);
         }
-        writeEnds[writeCount++] = (bytes == null ? 0 : bytes.writerIndex()) + answer.length() - END_OF_HEAD_BYTES;
+        int from = bytes == null ? 0 : bytes.writerIndex();
+        writeBounds[2 * writeCount] = from;
+        writeBounds[2 * writeCount + 1] = from + answer.length();
+        writeCount++;
+        marksWrites |= wasStale;
         add(answer);
     }
 
@@ -71,6 +74,8 @@ final class ResponseBuffer {
         if (--holdCount == 0) {
             setPaused(false);
             write();
+        } else {
+            checkStaleness();
         }
     }
 
@@ -107,20 +112,37 @@ final class ResponseBuffer {
         ByteBuf all = bytes;
         if (all != null) {
             bytes = null;
+            checkStaleness();
             int writes = writeCount;
+            boolean marks = marksWrites;
             writeCount = 0;
-            below.writeAndFlush(writes > 0 && marksWrites.getAsBoolean() ? markedStale(all, writes) : all);
+            marksWrites = false;
+            below.writeAndFlush(marks ? markedStale(all, writes) : all);
         }
     }
 
-    /** Returns a copy with one more header in each response to a write, and releases the original. */
+    private void checkStaleness() {
+        FastPathLoop loop = writeCount == 0 ? null : shared.get();
+        marksWrites |= loop != null && loop.loop().service().cluster().staleness().marksWrites();
+    }
+
+    /** Returns a copy in which each response to a write is marked or replaced with 504, and releases the original. */
     private ByteBuf markedStale(ByteBuf all, int writes) {
         try {
+            FastPathLoop loop = shared.get();
+            ResponseEncoder refusal = loop == null ? null : loop.entries().unconfirmedWrite();
             int markBytes = ResponseEncoder.STALE.length + ResponseEncoder.NO_STORE.length;
             ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + writes * markBytes);
             for (int i = 0; i < writes; i++) {
-                marked.writeBytes(all, writeEnds[i] - all.readerIndex());
-                marked.writeBytes(ResponseEncoder.STALE).writeBytes(ResponseEncoder.NO_STORE);
+                int end = writeBounds[2 * i + 1];
+                if (refusal == null) {
+                    marked.writeBytes(all, end - END_OF_HEAD_BYTES - all.readerIndex());
+                    marked.writeBytes(ResponseEncoder.STALE).writeBytes(ResponseEncoder.NO_STORE);
+                } else {
+                    marked.writeBytes(all, writeBounds[2 * i] - all.readerIndex());
+                    refusal.appendTo(marked);
+                    all.readerIndex(end);
+                }
             }
             return marked.writeBytes(all);
         } finally {

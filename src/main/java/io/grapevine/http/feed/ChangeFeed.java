@@ -4,6 +4,7 @@ import io.grapevine.cache.Change;
 import io.grapevine.cache.ChangeLog;
 import io.grapevine.cache.Changes;
 import io.grapevine.cache.Scan;
+import io.grapevine.cache.admin.Cluster;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.guard.AccessGuard;
 import io.vertx.core.Context;
@@ -51,6 +52,7 @@ final class ChangeFeed {
     /** How many times as long as for sending the event loop has for all else, however many clients there are. */
     private static final int REST = 3;
 
+    private final HttpLoop loop;
     private final Vertx vertx;
     private final Context context;
     private final Changes changes;
@@ -73,6 +75,7 @@ final class ChangeFeed {
 
     /** To be created on the event loop. */
     ChangeFeed(HttpLoop loop, OpenFeeds open) {
+        this.loop = loop;
         this.vertx = loop.vertx();
         this.context = vertx.getOrCreateContext();
         this.changes = loop.cache().changes();
@@ -102,6 +105,13 @@ final class ChangeFeed {
     /** Whether its last client has gone. Then the next one needs another feed. */
     boolean isOver() {
         return isOver;
+    }
+
+    /** Why a new client of this prefix would be told that it may lack changes; null if it would not. */
+    @Nullable String check(byte[] prefix) {
+        later(this::endIfUnused);
+        staleness.check();
+        return staleness.staleReason(prefix);
     }
 
     /**
@@ -257,13 +267,34 @@ final class ChangeFeed {
 
     /** Called once a second. */
     void onSecond(@Nullable AccessGuard guard) {
-        staleness.check();
+        Cluster cluster = loop.service().cluster();
+        if (cluster.isSettling(loop.cache().nanos())) {
+            cluster.whenSettled(() -> later(this::checkStaleness));
+        } else {
+            checkStaleness();
+        }
         for (FeedReader reader : List.copyOf(readers)) {
-            reader.reportStaleness(staleness);
             reader.onSecond();
             if (guard != null) {
                 guard.checkAgain(reader.exchange(), rights -> ChangesApi.mayFollow(rights, reader.prefix(), reader.hasValues()),
                         () -> reader.end("the token is not valid any more"));
+            }
+        }
+    }
+
+    private void checkStaleness() {
+        if (isOver) {
+            return;
+        }
+        staleness.check();
+        boolean isOutOfService = loop.service().cluster().isOutOfService();
+        for (FeedReader reader : List.copyOf(readers)) {
+            reader.reportStaleness(staleness);
+            String refusal = loop.settings().refusesWhenStale() ? staleness.staleReason(reader.prefix()) : null;
+            if (refusal != null) {
+                reader.dismiss(refusal);
+            } else if (isOutOfService && reader.isEstablished()) {
+                reader.dismiss("the node is not ready");
             }
         }
     }

@@ -52,7 +52,10 @@ public final class ChangesApi {
             return;
         }
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").header(HttpHeaders.VARY, HttpHeaders.ACCEPT);
-        if (exchange.isHead()) {
+        String staleReason = exchange.isHead() || !loop.settings().refusesWhenStale() ? null : feed().check(prefix);
+        if (staleReason != null) {
+            exchange.staleness().refuse(staleReason);
+        } else if (exchange.isHead()) {
             exchange.header(HttpHeaders.CONTENT_TYPE, form.contentType()).answer(200);
         } else if (!open.tryOpen()) {
             exchange.header(HttpHeaders.RETRY_AFTER, open.isEnding() ? "1" : "5");

@@ -6,6 +6,7 @@ import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.StreamBuffers;
 import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.impl.HttpServerConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,8 @@ final class FeedReader {
     /** How many changes are looked at before others have their turn. */
     private static final int SLICE = 4_096;
     private static final int HEARTBEAT_SECONDS = 2;
+    /** An unready node keeps younger feeds, because a client that knows no other node comes straight back. */
+    private static final long MIN_AGE_NANOS = 5_000_000_000L;
 
     private final ChangeFeed feed;
     private final HttpExchange exchange;
@@ -330,6 +333,19 @@ final class FeedReader {
     void end(String reason) {
         String id = list == null ? lastSentId() : null;
         end(form.message(id, ChangeJson.notice(id, "end", reason)));
+    }
+
+    /** Whether the client has its list, and has been connected for some seconds. */
+    boolean isEstablished() {
+        return list == null && exchange.loop().cache().nanos() - exchange.begunNanos() >= MIN_AGE_NANOS;
+    }
+
+    /** As {@link #end(String)}, and closes an HTTP/1 connection, so that a load balancer picks a node again. */
+    void dismiss(String reason) {
+        end(reason);
+        if (exchange.request().version() != HttpVersion.HTTP_2) {
+            exchange.request().connection().close();
+        }
     }
 
     private void end(byte[] last) {

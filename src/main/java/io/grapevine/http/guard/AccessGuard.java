@@ -67,13 +67,12 @@ public final class AccessGuard {
             login = access.login(connection.addressBlock(), token(headers.get(0)), later -> context.runOnContext(on -> {
                 if (!exchange.isClosed()) {
                     exchange.runGuarded(() -> onLogin(exchange, right, headers.get(0), later, permitted));
-                    // Only after the step has set its handlers for the body.
-                    request.resume();
+                    exchange.resumeRequest();
                 }
             }));
         }
         if (login == null) {
-            request.pause();
+            exchange.pauseRequest();
         } else {
             onLogin(exchange, right, headers.isEmpty() ? null : headers.get(0), login, permitted);
         }

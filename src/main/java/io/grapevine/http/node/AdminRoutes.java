@@ -78,18 +78,26 @@ public final class AdminRoutes {
     // ---- the node
 
     private void viewCluster(HttpExchange exchange) {
-        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(), cluster.staleness(),
-                cluster.roster(), routes.clusterFields());
+        byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(),
+                cluster.reportedStaleness(), loop.replyGate().syncsWrites(), cluster.roster(), routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 
     private void ready(HttpExchange exchange) throws BadRequestException {
+        if (exchange.query().isTrue("fresh") && cluster.isSettling(exchange.begunNanos())) {
+            exchange.staleness().awaitLease(() -> answerReady(exchange));
+        } else {
+            answerReady(exchange);
+        }
+    }
+
+    private void answerReady(HttpExchange exchange) throws BadRequestException {
         // A parameter and not a path, so that the same probe works on a release that does not know it.
         boolean needsLeader = exchange.query().isTrue("strong");
         String failure = needsLeader ? routes.leaderProbeFailure() : null;
         boolean needsFresh = exchange.query().isTrue("fresh");
         Readiness readiness = cluster.isDraining() ? new Readiness(false, "leaving") : cluster.readiness();
-        Staleness staleness = cluster.staleness();
+        Staleness staleness = cluster.staleness(exchange.begunNanos());
         if (failure == null && needsFresh && staleness.isStale()) {
             failure = "stale: " + staleness.reason();
         }
@@ -98,6 +106,7 @@ public final class AdminRoutes {
             exchange.answer(200, MediaType.JSON,
                     "{\"status\":\"ready\",\"reason\":\"" + escaped(readiness.reason()) + "\"}");
         } else {
+            cluster.onProbeFailed();
             exchange.refuse(503, readiness.ready() && failure != null ? failure : readiness.reason());
         }
     }

@@ -31,13 +31,14 @@ final class ClusterJson {
     /**
      * @param roundTripNanos to the other members, as far as they were measured
      * @param goneNanos for how long members have been dead, or have left
+     * @param syncsWrites the value of {@code cache.syncWrites}
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Staleness staleness, RosterReport roster, Collection<JsonText.Content> fieldsOfParts) {
+            Staleness staleness, boolean syncsWrites, RosterReport roster, Collection<JsonText.Content> fieldsOfParts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
-            writeSelf(json, view, staleness);
+            writeSelf(json, view, staleness, syncsWrites);
             Map<Origin, ReplicationLag> lags = new HashMap<>();
             view.queues().forEach(queue -> lags.put(queue.peer(), queue.lag()));
             json.writeArrayFieldStart("members");
@@ -71,7 +72,8 @@ final class ClusterJson {
         });
     }
 
-    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness) throws IOException {
+    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness, boolean syncsWrites)
+            throws IOException {
         json.writeObjectFieldStart("self");
         json.writeStringField("name", view.self().name());
         json.writeStringField("origin", view.self().origin().toString());
@@ -81,6 +83,7 @@ final class ClusterJson {
         json.writeStringField("version", VERSION);
         json.writeStringField("readiness", view.readiness().reason());
         json.writeStringField("stale", staleness.code());
+        json.writeBooleanField("syncWrites", syncsWrites && view.whyNotSynchronous() == null);
         json.writeNumberField("entries", view.entries());
         json.writeNumberField("bytes", view.liveBytes());
         json.writeNumberField("maxBytes", view.maxBytes());

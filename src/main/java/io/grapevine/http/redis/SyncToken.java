@@ -60,6 +60,11 @@ final class SyncToken {
         if (next == null && loop.cache().nanos() - untilNanos >= 0) {
             request.end();
             request = request(loop.cache(), "");
+            if (loop.settings().refusesWhenStale()) {
+                answer();
+                exchange.staleness().refuse("this node lacks something that the session has written or seen");
+                return;
+            }
             exchange.header(ConsistencyHeaders.STALE, "true");
             next = commands;
         }

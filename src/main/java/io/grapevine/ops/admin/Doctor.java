@@ -91,7 +91,7 @@ final class Doctor {
                             + " If the node or the network has only just come back, check again in 30 s."));
         }
         List<String> dead = downMembers(roster).stream().filter(name -> !udpBlocked.contains(name)).toList();
-        boolean isIsolated = driver.staleness().at(driver.nanos()) == Staleness.ISOLATED;
+        boolean isIsolated = driver.staleness().reported(driver.nanos()) == Staleness.ISOLATED;
         String orIsolated = " Or " + driver.name() + " is the isolated one: it reaches no majority, and may be stale."
                 + " After a stop of all nodes, a majority also needs the one that stopped last.";
         if (!dead.isEmpty()) {

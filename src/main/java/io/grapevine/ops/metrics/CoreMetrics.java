@@ -8,6 +8,7 @@ import io.grapevine.driver.DriverCounters;
 import io.grapevine.node.ClusterView;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeCounters;
+import io.grapevine.node.Staleness;
 import io.grapevine.ops.metrics.SampledMeters.Family;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MessageKind;
@@ -15,6 +16,7 @@ import io.grapevine.replication.Replication;
 import io.grapevine.replication.Replication.Queue;
 import io.grapevine.replication.ReplicationCounters;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** The metrics of the map, membership and replication. */
@@ -46,6 +48,19 @@ final class CoreMetrics {
         bindQueues(node.replication(), driver);
         bindMessages(node.counters());
         bindReplication(node.replication().counters());
+    }
+
+    void bindStaleness(Supplier<Staleness> current) {
+        Family stale = meters.gauges(
+                "grapevine.stale",
+                "1 while the node marks or refuses its answers, by reason: isolated (it reaches no majority), loading"
+                        + " (it is starting), catching-up (it may have missed writes).",
+                "reason");
+        for (Staleness reason : Staleness.values()) {
+            if (reason.isStale()) {
+                stale.add(reason, () -> current.get() == reason ? 1 : 0);
+            }
+        }
     }
 
     private void bindMap(OrMap map) {

@@ -83,6 +83,7 @@ public final class NodeMetrics implements AutoCloseable {
         others = null;
         CoreMetrics bound = driver.call((node, now) -> new CoreMetrics(sampled, node, now));
         bound.bind(driver.counters());
+        bound.bindStaleness(() -> driver.staleness().reported(driver.nanos()));
         core = bound;
         bindDriver(driver.counters());
         new JvmMemoryMetrics().bindTo(registry);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class ResponseBufferTest {
 
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
-    private final ResponseBuffer responses = new ResponseBuffer(channel.pipeline().firstContext(), () -> false);
+    private final ResponseBuffer responses = new ResponseBuffer(channel.pipeline().firstContext(), () -> null);
     private final ResponseEncoder encoder = new ResponseEncoder(new Etags(), new Freshness(0, () -> false), false, "");
 
     @AfterEach

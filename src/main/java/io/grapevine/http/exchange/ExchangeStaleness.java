@@ -1,0 +1,199 @@
+package io.grapevine.http.exchange;
+
+import io.grapevine.cache.KeyOwner;
+import io.grapevine.cache.admin.Cluster;
+import io.grapevine.http.exchange.HttpExchange.Step;
+import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.http.syntax.KeyPath;
+import io.grapevine.node.Staleness;
+import io.netty.channel.socket.DuplexChannel;
+import io.vertx.core.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the response to one request is marked as stale, or refused for that ({@code http.whenStale}). For the
+ * event loop of the request.
+ *
+ * <p>A response is unmarked only if the node was fresh after the request began and before its handler read anything.
+ * The response to a write also needs a fresh node when it leaves, which shows that the write was replicated.
+ */
+public final class ExchangeStaleness {
+
+    /** The detail of the 504 that replaces a marked response to a write. */
+    public static final String UNCONFIRMED_WRITE = "the request has run on this node and is not undone, but other"
+            + " nodes may not show its result yet (http.whenStale is refuse)";
+
+    private static final byte[] MEMBERS_KEY = "members".getBytes(StandardCharsets.US_ASCII);
+
+    private final HttpExchange exchange;
+    private final Cluster cluster;
+    /** The node's state before the handler ran. It may have caught up by the time of the response. */
+    private Staleness before = Staleness.FRESH;
+    /** Whether the answer rests on the node's lease. One of the leader or of a majority does not. */
+    private boolean needsLease;
+    /** Whether the request counts among the {@linkplain HttpLoop#addOpenWrites open writes}. */
+    private boolean isOpenWrite;
+
+    ExchangeStaleness(HttpExchange exchange, Cluster cluster) {
+        this.exchange = exchange;
+        this.cluster = cluster;
+    }
+
+    // ---- before the handler
+
+    /** Runs the handler of a request, unless it is refused. A request for merged keys may first wait for a lease. */
+    public void admit(Step handler) throws BadRequestException {
+        Route route = exchange.route();
+        if (!route.usesLocalCopy() || route.operation(exchange.method()) == null) {
+            handler.run();
+            return;
+        }
+        // The owner of the key costs a lookup, and does not matter to a fresh node.
+        if (cluster.isSettling(exchange.begunNanos()) && !namesNoMergedKey()) {
+            awaitLease(() -> {
+                if (refuses() && isWrite() && hasClientHungUp()) {
+                    refuse("the client closed its connection while this node was catching up");
+                } else {
+                    begin(handler);
+                }
+            });
+        } else {
+            begin(handler);
+        }
+    }
+
+    /** After a pause, such a write has probably timed out and was repeated elsewhere. It could undo later writes. */
+    private boolean hasClientHungUp() {
+        return exchange.channel() instanceof DuplexChannel socket && socket.isInputShutdown();
+    }
+
+    /** Runs a step when the node has the lease that it expects, or has waited long enough. */
+    public void awaitLease(Step step) {
+        Executor executor = exchange.executor();
+        exchange.pauseRequest();
+        cluster.whenSettled(() -> executor.execute(() -> {
+            if (!exchange.isClosed()) {
+                exchange.runAgain(step);
+                exchange.resumeRequest();
+            }
+        }));
+    }
+
+    private void begin(Step handler) throws BadRequestException {
+        before = cluster.staleness(exchange.begunNanos());
+        needsLease = true;
+        if (refuses() && before.isStale() && !mayBeConfirmed()) {
+            refuse(before.reason());
+            return;
+        }
+        if (isWrite()) {
+            isOpenWrite = true;
+            exchange.loop().addOpenWrites(1);
+            exchange.onClose(this::end);
+        }
+        handler.run();
+    }
+
+    /** Whether the leader or a majority may answer for this node. If they do not, the refusal comes later. */
+    private boolean mayBeConfirmed() {
+        boolean isQuorumRead =
+                exchange.route() == Route.ENTRY && exchange.request().headers().contains(ConsistencyHeaders.READ);
+        return isQuorumRead || exchange.route().need() == Need.KEY_IN_BODY || namesNoMergedKey();
+    }
+
+    private boolean namesNoMergedKey() {
+        Route route = exchange.route();
+        byte[] key = route.namesEntry() ? KeyPath.decode(exchange.path(), route.keyFrom()) : null;
+        return key != null && (isStrong(key) || route == Route.CACHE && Arrays.equals(key, MEMBERS_KEY));
+    }
+
+    private boolean isStrong(byte[] key) {
+        return exchange.loop().cache().owners().of(key) == KeyOwner.STRONG;
+    }
+
+    // ---- for handlers
+
+    /** To be called with the keys that a body names, before any is used. Returns false if the request is refused. */
+    public boolean admitKeys(Stream<byte[]> keys) {
+        if (keys.allMatch(this::isStrong)) {
+            onConfirmed();
+        } else if (refuses() && before.isStale()) {
+            refuse(before.reason());
+            return false;
+        }
+        return true;
+    }
+
+    /** The leader of the strong keys or a majority of the members confirms the answer. */
+    void onConfirmed() {
+        needsLease = false;
+        before = Staleness.FRESH;
+    }
+
+    /** The answer comes from strong keys that this node has not loaded yet. */
+    void onStrongKeysLoading() {
+        before = Staleness.LOADING;
+    }
+
+    boolean isLoading() {
+        return before == Staleness.LOADING;
+    }
+
+    /** Answers 503 and ends the connection, so that a load balancer picks a node again. */
+    public void refuse(String reason) {
+        exchange.endConnection();
+        exchange.header(HttpHeaders.RETRY_AFTER, "1")
+                .refuseWithReason(503, reason + "; nothing was changed (http.whenStale is refuse); ask another node");
+    }
+
+    // ---- the response
+
+    boolean isMarked() {
+        if (exchange.response().headers().contains(ConsistencyHeaders.STALE)) {
+            return true;
+        }
+        return needsLease
+                && exchange.route().usesLocalCopy()
+                && (before.isStale() || isWrite() && cluster.staleness().marksWrites());
+    }
+
+    /** Sends an error in place of a response that is about to leave, if that is due. Returns whether it did. */
+    boolean replaces(int status) {
+        Route route = exchange.route();
+        boolean showsData = status < 400 || status == 404 || status == 409 || status == 412;
+        // The refusal of a feed can itself have the status 200.
+        if (!refuses() || !showsData || !route.usesLocalCopy() || route == Route.CHANGES) {
+            return false;
+        } else if (!isMarked()) {
+            // The decision is final, even if the lease ends before the head is written.
+            needsLease = false;
+            return false;
+        }
+        exchange.response().headers().clear();
+        if (isWrite()) {
+            exchange.refuseWithReason(504, UNCONFIRMED_WRITE);
+        } else {
+            refuse(before.isStale() ? before.reason() : "no leader of the strong keys has confirmed this read");
+        }
+        return true;
+    }
+
+    /** The request is answered, or its client has left. */
+    void end() {
+        if (isOpenWrite) {
+            isOpenWrite = false;
+            exchange.loop().addOpenWrites(-1);
+        }
+    }
+
+    private boolean refuses() {
+        return exchange.loop().settings().refusesWhenStale();
+    }
+
+    private boolean isWrite() {
+        return exchange.route().changes(exchange.method());
+    }
+}
