@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether a node may lack writes that other nodes have acknowledged, and why ("Stale nodes" in docs/CONCEPTS.md). */
 public enum Staleness {
     FRESH("this node is in contact with a majority of the members, and has caught up"),
-    /** Fresh for reads, because the peers still send. But they lag so much that writes wait for none of them. */
+    /** Fresh for reads, but other nodes may be fresh without the writes of this one. */
     UNREPLICATED(FRESH.reason),
     /** It has not been ready yet, and is fetching entries, so a key that it lacks may exist. */
     LOADING("this node is still loading the data of its cluster"),

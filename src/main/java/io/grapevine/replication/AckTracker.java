@@ -23,7 +23,7 @@ final class AckTracker {
     /** So many deltas never wait. One acknowledgement can tell of {@link #MAX_NAMED}, and others may arrive before it leaves. */
     private static final int MAX_SHARED = MAX_NAMED / 4;
     /** The smallest window of a peer. */
-    private static final int MIN_WINDOW = DeltaQueue.MIN_WINDOW_DATAGRAMS;
+    private static final int MIN_WINDOW = CongestionWindow.MIN_DATAGRAMS;
 
     /** See {@link #isContinuedBy}. */
     static final long MAX_STREAM_GAP_NANOS = 1_000_000_000L;

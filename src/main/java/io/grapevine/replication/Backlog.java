@@ -66,7 +66,7 @@ public final class Backlog {
     /** The most bytes that may be in flight to one peer. */
     public long inFlightLimitBytes() {
         int datagrams =
-                regions.relays().isEmpty() ? DeltaQueue.MAX_WINDOW_DATAGRAMS : DeltaQueue.MAX_FAR_WINDOW_DATAGRAMS;
+                regions.relays().isEmpty() ? CongestionWindow.MAX_DATAGRAMS : CongestionWindow.MAX_FAR_DATAGRAMS;
         return (long) datagrams * settings.payloadBytes() + streamWindowBytes.getAsLong();
     }
 

@@ -48,8 +48,8 @@ import org.jspecify.annotations.Nullable;
  * <li>{@link #pollOutgoing} returns the next {@code Delta} of a queue, and the node sends it in a datagram.
  * <li>On the peer, {@link IncomingDeltas#onDelta} has the {@link DeltaReceiver} merge it into the map. The peer's
  *     {@link AckTracker} then makes a {@code DeltaAck}.
- * <li>{@link ActivePeers#onAck} takes the delta out of the queue. When all peers in sync have acknowledged it, the
- *     {@link SyncWait} of the write ends, and its client gets the reply.
+ * <li>{@link ActivePeers#onAck} takes the delta out of the queue. When all peers in sync have acknowledged it,
+ *     {@link ReplyWaits} ends the {@link SyncWait} of the write, and its client gets the reply.
  * </ol>
  *
  * <p><b>Anti-entropy</b> repairs what deltas do not bring. {@link DigestGossip} compares digests. If two differ for

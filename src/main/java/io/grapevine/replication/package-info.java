@@ -8,7 +8,7 @@
  *
  * <ol>
  * <li><b>Sending deltas.</b> {@code OutgoingWrites}, {@code Disseminator}, {@code ActivePeers} and {@code DeltaQueue}.
- *     A {@code SyncWait} holds back the reply to a client.
+ *     {@code ReplyWaits} decides when the reply to a client may leave.
  * <li><b>Receiving deltas.</b> {@code IncomingDeltas}, {@code DeltaReceiver} and {@code AckTracker}.
  *     {@code EntryFetcher} fetches the entries that were only announced.
  * <li><b>Anti-entropy.</b> {@code DigestGossip} notices a difference, and {@code RepairTrigger} decides when to repair
@@ -107,13 +107,14 @@
  * Deltas are fast but can be lost, and anti-entropy repair fixes any difference. No guarantee therefore depends on a
  * single message.
  *
- * <p>A node sends a delta as part of the write. With up to 16 members, it sends the delta to every member. In a larger
+ * <p>A node sends a delta as part of the write. With up to 16 members, or 64 if a reply waits, it sends the delta to
+ * every member. In a larger
  * cluster, it pushes the delta to {@code gossip.fanout} random members, which pass it on. Later rounds announce only
  * the dot, and members that lack the entry fetch it. An entry that exceeds a UDP datagram goes whole over the TCP
  * connection to the peer, up to 224 KiB. While there is no such connection, entries of up to 64 KiB are cut into
  * datagrams. All others are announced, and then fetched over TCP on the same port number.
  *
- * <p>A reply waits for each peer that is in sync ({@code ActivePeers}), but only briefly for one whose process has
+ * <p>A reply waits for each peer that is in sync ({@code ReplyWaits}), but only briefly for one whose process has
  * ended, because its operating system closes its connections at once. A peer that is still copying the data is not
  * waited for: it compares its data with every ready node before it reports ready.
  *

@@ -36,6 +36,7 @@ final class MutantsLaws {
         all.addAll(RepairMutants.all());
         all.addAll(MemberMutants.all());
         all.addAll(RosterMutants.all());
+        all.addAll(LeaseMutants.all());
         all.addAll(DiskMutants.all());
         all.addAll(CostMutants.all());
         all.addAll(WireMutants.all());

@@ -39,6 +39,7 @@ final class Nets {
     static final String STRONG = "STRONG";
     static final String MERGED = "MERGED";
     static final String MEMBERS = "MEMBERS";
+    static final String FRESH = "FRESH";
 
     /** How the violation begins if a unit test failed. */
     static final String TOLD_BY_TEST = "the test";

@@ -52,9 +52,9 @@ final class ReplicationMutants {
                 Mutant.of("lost deltas are not resent", Nets.LOSSY, "stale")
                         .edit(DELTA_QUEUE, "        counters.deltasResent++;\n", "        if (sent != null) {\n            return;\n        }\n"),
                 Mutant.of("more than a window is in flight", Nets.FLOOD, "in flight")
-                        .edit(DELTA_QUEUE, "return inFlightDatagrams < allowed() && (", "return ("),
+                        .edit(DELTA_QUEUE, "return inFlightDatagrams < window.allowed()\n", "return true\n"),
                 Mutant.of("the delta queue has no limit", Nets.FLOOD, "queued")
-                        .edit(DELTA_QUEUE, "(queuedBytes >= MAX_QUEUED_BYTES || heapBytes >= maxHeapBytes.getAsLong())", "queuedBytes < 0"),
+                        .edit("replication/ChangeBuffer.java", "if (isFull &&", "if (false &&"),
                 Mutant.ofTest("the queue of outgoing messages has no limit", "replication.ReplicationOutputTest",
                                 "whatFindsTheWayOutFullIsDroppedAndCounted")
                         .edit("replication/ReplicationOutput.java", "if (messages.size() >= MAX_MESSAGES) {", "if (messages.size() < 0) {"),
@@ -64,7 +64,7 @@ final class ReplicationMutants {
                 Mutant.ofTest("writers wait for peers in other regions", "replication.ActivePeersTest", "noAnswerWaitsForAPeerFarAway")
                         .edit("replication/QueueDelay.java", "base.nanos() > FAR_NANOS || tookNanos < SOON_NANOS + 2 * base.nanos()", "tookNanos < SOON_NANOS"),
                 Mutant.ofTest("what was acknowledged late is sent again", "replication.DeltaQueueTest", "whatArrivedLateIsNotSentAgain")
-                        .edit(DELTA_QUEUE, "if (isSame && pending.get(change.key) == change) {", "if (isSame && pending.isEmpty()) {"),
+                        .edit(DELTA_QUEUE, "if (isSame && buffer.remove(change)) {", "if (false) {"),
                 Mutant.of("above 16 members nothing is forwarded", Nets.WIDE, "stale", "a write is everywhere in time")
                         .edit(DISSEMINATOR, "        if (isDirect() || hops >= NOT_FORWARDED) {",
                                 "        if (isDirect() || hops >= 0) {"),
@@ -180,7 +180,7 @@ final class ReplicationMutants {
                                 "overALongRoadFullDatagramsDoNotWaitForOneAnother")
                         .edit(DELTA_QUEUE, " || roundTrip.usualNanos() > MAX_SPACED_NANOS", ""),
                 Mutant.of("a newer change does not replace the queued one", Nets.CALM, "stale", "repaired")
-                        .edit(DELTA_QUEUE, "            older.absorb(change);\n", ""),
+                        .edit("replication/ChangeBuffer.java", "older.absorb(change);", ""),
                 Mutant.of("writes are gossiped up to 16 members, too", Nets.STRAIGHT, "stale")
                         .edit(SETTINGS, "return members <= MAX_DIRECT_MEMBERS;", "return members <= 2;"),
                 Mutant.of("above 16 members a write is still sent to all", Nets.WIDE, "copies")

@@ -43,6 +43,7 @@ enum Stories {
     SLICED(SliceStories::sliced),
     STRONG(seed -> Violated.throwIfAny(StrongSimulation.violation(seed))),
     MERGED(seed -> Violated.throwIfAny(StrongSimulation.violationOfMergedKeys(seed))),
+    FRESH(seed -> Violated.throwIfAny(StrongSimulation.violationOfFreshness(seed))),
     MEMBERS(seed -> Violated.throwIfAny(StrongSimulation.violationOfMembership(seed))),
     SCOPE(Stories::scope);
 

@@ -90,11 +90,11 @@ final class AckTrackerTest {
     void asManyAsTheSmallestWindowHoldsDoNotWait() {
         ackTracker.onDelta(NOW, delta(1));
         ackTracker.ack(NOW);
-        for (int sequence = 2; sequence <= DeltaQueue.MIN_WINDOW_DATAGRAMS; sequence++) {
+        for (int sequence = 2; sequence <= CongestionWindow.MIN_DATAGRAMS; sequence++) {
             ackTracker.onDelta(NOW, delta(sequence));
             assertThat(ackTracker.isDue(NOW)).isFalse();
         }
-        ackTracker.onDelta(NOW, delta(DeltaQueue.MIN_WINDOW_DATAGRAMS + 1));
+        ackTracker.onDelta(NOW, delta(CongestionWindow.MIN_DATAGRAMS + 1));
         assertThat(ackTracker.isDue(NOW)).isTrue();
     }
 
@@ -109,7 +109,7 @@ final class AckTrackerTest {
         assertThat(ackTracker.isDue(NOW)).isTrue();
         deltas(20, 20);
         ackTracker.ack(NOW);
-        deltas(21, 20 + DeltaQueue.MIN_WINDOW_DATAGRAMS);
+        deltas(21, 20 + CongestionWindow.MIN_DATAGRAMS);
         assertThat(ackTracker.isDue(NOW)).isTrue();
     }
 

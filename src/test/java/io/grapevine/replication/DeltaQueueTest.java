@@ -529,7 +529,7 @@ final class DeltaQueueTest {
                 deltaQueue.onAck(now, ack(delta));
             }
         }
-        assertThat(most).isBetween(20, DeltaQueue.MAX_WINDOW_DATAGRAMS);
+        assertThat(most).isBetween(20, CongestionWindow.MAX_DATAGRAMS);
     }
 
     /** A relay 80 ms away would else get 250 datagrams a second, however much is written. */

@@ -38,6 +38,11 @@ public final class StrongSimulation {
         return run(seed, MergedOperator::run).violation;
     }
 
+    /** As {@link #violation}, for the {@link FreshnessOperator}. */
+    public static @Nullable String violationOfFreshness(long seed) {
+        return run(seed, FreshnessOperator::run).violation;
+    }
+
     /** As {@link #violation}, for the {@link MembershipOperator}. */
     public static @Nullable String violationOfMembership(long seed) {
         return run(seed, MembershipOperator::run).violation;

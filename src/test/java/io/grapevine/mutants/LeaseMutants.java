@@ -1,0 +1,25 @@
+package io.grapevine.mutants;
+
+import java.util.List;
+
+/** Each of these leaves out one part of the freshness lease, and gives an old answer without the mark. */
+final class LeaseMutants {
+
+    private LeaseMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                old("staleness is only estimated")
+                        .edit("lease/LeaseGroup.java", "return isSupported;", "return false;"),
+                old("a node is fresh before it has caught up")
+                        .edit("lease/Grants.java", "grant.isCaughtUp = false;", "grant.isCaughtUp = true;"),
+                old("a permit excludes nobody")
+                        .edit("lease/Grantor.java", "if (writer.excludes(now, holder.run))", "if (false)"),
+                old("a replaced version counts as delivered")
+                        .edit("replication/DeltaItems.java", "add(change.shareReplies(next))", "add(next)"));
+    }
+
+    private static Mutant old(String name) {
+        return Mutant.of("lease: " + name, Nets.FRESH, "old unmarked answer");
+    }
+}
