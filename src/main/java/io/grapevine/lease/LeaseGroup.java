@@ -23,7 +23,7 @@ final class LeaseGroup {
     /** The longest lease, on the slowest links. */
     static final long MAX_LEASE_NANOS = 2 * LEASE_NANOS;
     /** The usual times have room for shorter round trips. */
-    private static final long MIN_STRETCH_NANOS = 50_000_000L;
+    private static final long MIN_STRETCH_NANOS = 200_000_000L;
 
     private record Replaced(Seats seats, long untilNanos) {}
 

@@ -38,10 +38,10 @@ public record ClusterView(
         // Regions count only if every member has one.
         boolean hasRegions = own != null && peers.stream().allMatch(peer -> regionOf(peer) != null);
         long count = 1 + peers.stream().filter(peer -> !hasRegions || Objects.equals(regionOf(peer), own)).count();
-        return count <= ReplicationSettings.MAX_DIRECT_MEMBERS
+        return count <= ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS
                 ? null
                 : "the region has " + count + " members, and writes are synchronous only up to "
-                        + ReplicationSettings.MAX_DIRECT_MEMBERS + ", so an answer without the stale mark can be old";
+                        + ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS + ", so an answer without the stale mark can be old";
     }
 
     private static @Nullable String regionOf(MemberRecord member) {

@@ -76,7 +76,7 @@ final class StalenessLogTest {
 
     @Test
     void onlyLivingMembersOfTheRegionCountTowardsTheLimitOfSynchronousWrites() {
-        for (int i = 0; i < ReplicationSettings.MAX_DIRECT_MEMBERS; i++) {
+        for (int i = 0; i < ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS; i++) {
             members.add(member(i, "east", MemberState.ALIVE));
         }
         members.add(member(1_000, "west", MemberState.ALIVE));

@@ -102,7 +102,9 @@ public final class ConsistentRequests {
         if (acks == null || written.isEmpty()) {
             then.run();
         } else {
-            exchange.skipSync();
+            if (acks.equals(Acks.of(1))) {
+                exchange.skipSync();
+            }
             new WaitingWrites(exchange, asked, onMissed, then).begin(written, acks);
         }
     }
@@ -333,6 +335,7 @@ public final class ConsistentRequests {
                 AckResult acks = waits.get(i).end();
                 lowestCount = Math.min(lowestCount, acks.count());
                 if (!acks.isReached()) {
+                    exchange.skipSync();
                     onMissed.accept(i, "the write was applied and is not undone, but after "
                             + Durations.format(Duration.ofNanos(asked.waitNanos())) + " only " + acks.count()
                             + " of the " + acks.needed() + " members that were asked for are known to hold it");

@@ -88,8 +88,10 @@ public final class HttpExchange {
     private boolean continued;
     /** Whether the request has written, so that its response has to pass the {@link ReplyGate}. */
     private boolean hasWritten;
-    /** Whether enough members are known to have that write. */
+    /** Whether the response does not wait for the peers. */
     private boolean synced;
+    /** How many steps of the request have writes that wait at the gate. */
+    private int heldStepCount;
     /** Whether the connection ends with the response, because the rest of the request will not be read. */
     private boolean closing;
     /** Whether the response is complete, although some of its parts may still have to be sent. */
@@ -475,37 +477,50 @@ public final class HttpExchange {
         hasWritten = true;
     }
 
-    /** Enough members hold the write: as many as the client has asked for, or a quorum. */
+    /** The client has asked not to wait for the peers, or no longer, or a quorum holds the write. */
     void skipSync() {
         hasWritten = true;
         synced = true;
     }
 
     /** Takes what the event loop has just written as the writes of this request. Returns whether it has any. */
-    boolean claimWrites() {
+    private boolean claimWrites() {
         hasWritten |= route.changes(request.method()) && loop.replyGate().takeWritten();
         return hasWritten;
+    }
+
+    /** Lets the writes of a step wait for the peers now, because the gate forgets them by the time of the response. */
+    void endStep() {
+        if (route.changes(request.method()) && loop.replyGate().takeWritten()) {
+            hasWritten = true;
+            heldStepCount += !synced && loop.replyGate().hold(this::onStepReleased) ? 1 : 0;
+        }
     }
 
     /** Returns false if the response to a write may leave now. Otherwise {@code send} runs when it may. */
     private boolean hold(Step send) {
         hasWritten = false;
+        heldStepCount += !synced && loop.replyGate().hold(this::onStepReleased) ? 1 : 0;
+        boolean isHeld = synced ? loop.replyGate().delay(this::sendHeld) : heldStepCount > 0;
         // In a field, so that the body is freed together with its lease if the client leaves.
-        heldResponse = send;
-        Runnable release = () -> {
+        heldResponse = isHeld ? send : null;
+        return isHeld;
+    }
+
+    private void onStepReleased() {
+        if (--heldStepCount == 0) {
+            sendHeld();
+        }
+    }
+
+    private void sendHeld() {
+        Step held = heldResponse;
+        heldResponse = null;
+        if (held != null) {
             // What the event loop has written meanwhile is not this request's.
             loop.replyGate().takeWritten();
-            Step held = heldResponse;
-            heldResponse = null;
-            if (held != null) {
-                runGuarded(held);
-            }
-        };
-        boolean isHeld = synced ? loop.replyGate().delay(release) : loop.replyGate().hold(release);
-        if (!isHeld) {
-            heldResponse = null;
+            runGuarded(held);
         }
-        return isHeld;
     }
 
     /** Writes a key of either kind. {@code then} runs at once for a merged key, and when the leader has answered for a strong one. */
@@ -734,7 +749,7 @@ public final class HttpExchange {
         } catch (RuntimeException | Error e) {
             fail(e);
         } finally {
-            claimWrites();
+            endStep();
             CallerName.set(before);
         }
     }

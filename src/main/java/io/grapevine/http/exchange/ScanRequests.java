@@ -39,7 +39,7 @@ public final class ScanRequests {
         BooleanSupplier isWanted = () -> !endsWithExchange || !exchange.isClosed();
         BooleanSupplier step = () -> {
             boolean hasMore = isWanted.getAsBoolean() && scan.step();
-            exchange.claimWrites();
+            exchange.endStep();
             return hasMore;
         };
         boolean added = scans.add(step, scan::pauseNanos, result -> exchange.runGuarded(() -> {

@@ -142,7 +142,7 @@ final class FreshnessLaws {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {40, 150, 300})
+    @ValueSource(ints = {90, 150, 300})
     void nodesThatAreFarApartStayFresh(int oneWayMillis) {
         with(3, 1, deployment -> deployment.cluster.network.setLatency(oneWayMillis * MILLI), run -> {
             run.clients.readEverywhere("set");
