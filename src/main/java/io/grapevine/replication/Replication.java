@@ -402,7 +402,6 @@ public final class Replication {
     /** The process did not run for a while, so its entries may be old. */
     public void onPause(Now now) {
         requiredExchanges.requireExchange(now, false, "stood still: the process was paused and is catching up");
-        replies.onPause(now);
         resync.require();
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();

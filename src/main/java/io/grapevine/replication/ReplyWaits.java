@@ -153,6 +153,10 @@ public final class ReplyWaits {
         if (!Deadlines.isDue(now.nanos(), nextCheckNanos)) {
             return;
         }
+        if (now.nanos() - nextCheckNanos > MAX_HELD_NANOS / 2) {
+            // This process was paused, and may have lost or not yet read the acknowledgements.
+            waits.forEach(wait -> wait.restart(now.nanos()));
+        }
         nextCheckNanos = Deadlines.NEVER;
         for (SyncWait first = oldest(); first != null; first = oldest()) {
             long heldNanos = now.nanos() - first.sinceNanos();
@@ -172,11 +176,6 @@ public final class ReplyWaits {
                 releaseDelivered(now);
             }
         }
-    }
-
-    /** The process was paused. What arrived meanwhile is lost, so the peers get their time again. */
-    void onPause(Now now) {
-        waits.forEach(wait -> wait.restart(now.nanos()));
     }
 
     void onConnectionEnded(Now now) {
