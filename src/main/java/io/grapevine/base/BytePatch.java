@@ -27,7 +27,13 @@ public final class BytePatch {
      * @return null if it would have more than {@code maxBytes}
      */
     public static @Nullable BytePatch between(byte[] from, byte[] to, int maxBytes) {
-        byte[] steps = BytePatchWriter.write(from, to, maxBytes);
+        byte[] steps = BytePatchWriter.write(from, to, maxBytes, false);
+        return steps == null ? null : new BytePatch(steps);
+    }
+
+    /** As {@link #between}, but also copies from the common prefix and suffix. It takes longer to search those. */
+    public static @Nullable BytePatch withRepeats(byte[] from, byte[] to, int maxBytes) {
+        byte[] steps = BytePatchWriter.write(from, to, maxBytes, true);
         return steps == null ? null : new BytePatch(steps);
     }
 
@@ -46,6 +52,16 @@ public final class BytePatch {
         byte[] to = new byte[length];
         try {
             return new Steps(steps).apply(from, to) ? to : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** As {@link #apply}, for a result of any length up to a limit. */
+    public byte @Nullable [] applyWithin(byte[] from, int maxLength) {
+        try {
+            long length = new Steps(steps).resultLength(from.length);
+            return length > maxLength ? null : apply(from, (int) length);
         } catch (IllegalArgumentException e) {
             return null;
         }
@@ -72,6 +88,18 @@ public final class BytePatch {
         @Override
         protected IllegalArgumentException malformed(String what) {
             return new IllegalArgumentException(what);
+        }
+
+        long resultLength(int oldLength) {
+            long length = 0;
+            while (remaining() > 0) {
+                varint(0, MAX_NUMBER);
+                length += varint(0, oldLength);
+                int fresh = (int) varint(0, remaining());
+                position += fresh;
+                length += fresh;
+            }
+            return length;
         }
 
         /** Returns whether the result fills the array. */

@@ -26,13 +26,13 @@ final class BytePatchWriter {
         this.patch = new byte[maxBytes];
     }
 
-    /** See {@link BytePatch#between}. */
-    static byte @Nullable [] write(byte[] from, byte[] to, int maxBytes) {
+    /** See {@link BytePatch#between} and {@link BytePatch#withRepeats}. */
+    static byte @Nullable [] write(byte[] from, byte[] to, int maxBytes, boolean findsRepeats) {
         BytePatchWriter writer = new BytePatchWriter(from, to, maxBytes);
-        return writer.compute() ? Arrays.copyOf(writer.patch, writer.length) : null;
+        return writer.compute(findsRepeats) ? Arrays.copyOf(writer.patch, writer.length) : null;
     }
 
-    private boolean compute() {
+    private boolean compute(boolean findsRepeats) {
         int shorter = Math.min(from.length, to.length);
         int head = Arrays.mismatch(from, 0, shorter, to, 0, shorter);
         if (head < 0) {
@@ -53,7 +53,7 @@ final class BytePatchWriter {
                 return false;
             }
             if (blocks == null) {
-                blocks = blocks(head, from.length - tail);
+                blocks = findsRepeats ? blocks(0, from.length) : blocks(head, from.length - tail);
             }
             int match = at + BLOCK_BYTES <= end ? find(blocks, at) : -1;
             if (match < 0) {

@@ -45,6 +45,15 @@ public interface LargeValue {
     byte @Nullable [] changesSince(LargeValue earlier, int mostBytes);
 
     /**
+     * As {@link #changesSince}, in a form that is short even if the changed parts are long. Build 36400ec5 cannot read
+     * it. Returns null also if that form has no advantage.
+     */
+    byte @Nullable [] patchSince(LargeValue earlier, int mostBytes);
+
+    /** The memory that this version shares with no other one, however little was changed. */
+    long unsharedBytes();
+
+    /**
      * Makes a later version out of this one.
      *
      * @param changes what {@link #changesSince} has returned for this version. The caller compares the {@link #contentHash}.

@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import io.grapevine.base.Check;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.types.TypedValue;
+import io.grapevine.types.Write;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a cache. Only the size limits change while it runs, by {@link #capSizes}. Thread-safe. */
@@ -90,11 +91,13 @@ public final class CacheSettings {
     void checkGrowth(@Nullable TypedValue before, TypedValue after) {
         if (isString(after.type())) {
             if (before == null || after.hasGrownFrom(before)) {
-                checkLength(after.encode().length);
+                // A copy has the content without the history, which clients neither see nor control.
+                checkLength(after.copy(Write.LATER).encode().length);
             }
         } else if (after.mostEncodedBytes() > maxCollectionBytes && (before == null || after.hasGrownFrom(before))) {
             throw tooLarge(after, maxCollectionBytes + " (cache.maxCollectionBytes)");
-        } else if (after.mostEncodedBytes() > EntryBlock.MAX_MERGED_VALUE_BYTES) {
+        }
+        if (after.mostEncodedBytes() + after.writerBytes() > EntryBlock.MAX_MERGED_VALUE_BYTES) {
             throw tooLarge(after, EntryBlock.MAX_MERGED_VALUE_BYTES + ", also where several nodes have added to it. Remove more elements in one command, or the key");
         }
     }

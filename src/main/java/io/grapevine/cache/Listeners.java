@@ -208,7 +208,7 @@ public final class Listeners implements EntryObserver {
             return wholeBytes;
         }
         long changedParts = 1 + changedBytes * value.partCount() / Math.max(1, value.weightBytes());
-        return (int) Math.min(wholeBytes, changedBytes + changedParts * COPIED_PATH_BYTES);
+        return (int) Math.min(wholeBytes, changedBytes + changedParts * COPIED_PATH_BYTES + value.unsharedBytes());
     }
 
     private void publish(EntryEvent.Kind kind, CacheEntry entry, @Nullable CacheEntry old) {

@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.BytePatch;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.VersionContext;
 import io.grapevine.store.block.EntryBlock;
@@ -13,6 +14,21 @@ public interface CopyReader {
 
     /** Reads the value of a copy that has come as bytes, if it is a large one; null if not. That depends only on the value, so that all nodes agree. */
     default @Nullable LargeValue largeValue(EntryBlock copy) {
+        return null;
+    }
+
+    /** Whether a copy has so many writers that it needs a {@link #stablePatch} instead of a plain one. */
+    default boolean hasManyWriters(EntryBlock copy) {
+        return false;
+    }
+
+    /** A patch whose length does not depend on the number of writers; null if there is none within the limit. */
+    default @Nullable BytePatch stablePatch(EntryBlock earlier, EntryBlock later, int maxBytes) {
+        return null;
+    }
+
+    /** The later block of a {@link #stablePatch}; null if the patch does not fit. */
+    default byte @Nullable [] applyStable(BytePatch patch, EntryBlock earlier) {
         return null;
     }
 }

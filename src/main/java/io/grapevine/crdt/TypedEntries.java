@@ -41,6 +41,10 @@ public final class TypedEntries {
         entries.values().setReader(reader);
     }
 
+    public CopyReader reader() {
+        return entries.values().reader();
+    }
+
     /** Sets who is notified of single versions. */
     public void setObserver(CopyObserver observer) {
         entries.setCopyObserver(observer);

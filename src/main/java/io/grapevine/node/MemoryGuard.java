@@ -211,7 +211,7 @@ public final class MemoryGuard {
             refuseIf(after.mostEncodedBytes() > before.stream().mapToLong(EntryBlock::valueLength).sum());
         } else {
             TypedValue old = TypedCopies.merge(before);
-            refuseIf(after.size() >= old.size() && after.weightBytes() > old.weightBytes());
+            refuseIf(after.size() >= old.size() && after.mostEncodedBytes() > old.mostEncodedBytes());
         }
     }
 

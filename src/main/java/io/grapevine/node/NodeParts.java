@@ -79,6 +79,10 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
+        replication.setReadsStablePatches(peer -> {
+            MemberRecord member = membership.member(peer);
+            return member != null && member.can(MemberTraits.STABLE_PATCHES);
+        });
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
                 roster, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);

@@ -1,5 +1,6 @@
 package io.grapevine.node;
 
+import io.grapevine.base.BytePatch;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
@@ -9,7 +10,9 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Version;
 import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.types.InvalidValueException;
+import io.grapevine.types.StablePatch;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.VersionVector;
 import io.grapevine.types.Write;
@@ -87,6 +90,22 @@ public final class TypedCopies {
                 return null;
             }
         }
+
+        @Override
+        public boolean hasManyWriters(EntryBlock copy) {
+            return copy.kind() == EntryKind.TYPED && StablePatch.suits(copy.head(), copy.valueOffset());
+        }
+
+        @Override
+        public @Nullable BytePatch stablePatch(EntryBlock earlier, EntryBlock later, int maxBytes) {
+            return earlier.valueOffset() != later.valueOffset() ? null
+                    : StablePatch.between(earlier.block(), later.block(), later.valueOffset(), maxBytes);
+        }
+
+        @Override
+        public byte @Nullable [] applyStable(BytePatch patch, EntryBlock earlier) {
+            return StablePatch.apply(patch, earlier.block(), earlier.valueOffset());
+        }
     };
 
     /** Visits the writers of a version; none if it is plain, or if this release cannot read it. */
@@ -98,9 +117,7 @@ public final class TypedCopies {
 
     /** The timestamp up to which a version contains the writes of a {@linkplain WriterVisitor writer}; 0 for none. */
     static long lastWrite(Version version, long ofSince, long ofRun) {
-        long[] found = {0};
-        visitWriters(version, (since, run, last) -> found[0] = since == ofSince && run == ofRun ? last : found[0]);
-        return found[0];
+        return version.context(READER) instanceof VersionVector vector ? vector.lastWrite(ofSince, ofRun) : 0;
     }
 
     /** As {@link #merge}; null if there is no copy, or if this release cannot read one. */

@@ -5,7 +5,6 @@ import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.TypedEntries;
-import io.grapevine.membership.Membership;
 import io.grapevine.replication.Replication;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
@@ -28,7 +27,7 @@ public final class TypedWrites {
     private final Replication replication;
     private final ClientWrites writes;
     private final MemoryGuard memory;
-    private final Membership membership;
+    private final CompactionCheck compaction;
     private final ClusterClock clock;
     private final ValueNames names;
 
@@ -38,7 +37,7 @@ public final class TypedWrites {
         this.replication = parts.replication;
         this.writes = writes;
         this.memory = parts.memoryGuard;
-        this.membership = parts.membership;
+        this.compaction = new CompactionCheck(parts);
         this.clock = parts.clock;
         this.names = new ValueNames(map, parts.endedValues);
     }
@@ -47,12 +46,11 @@ public final class TypedWrites {
         return names;
     }
 
-    /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}. The write adds up ended runs, unless this node may lack copies because it was full. */
+    /** As {@link TypedCopies#beginWrite(OrMap, Now, List, TypedValue)}, with a {@link CompactionCheck}. */
     public Write begin(Now now, Key key, List<Entry> copies, TypedValue merged) {
-        boolean canAddUp = membership.self().ready() || !membership.connected();
         Write write = seams.target.adapt(key, TypedCopies.beginWrite(map, now, map.typed().writerOf(key), copies, merged), merged);
-        return new Write(write.origin(), write.timestamp(), write.unbroken(), map.counts().shed() == 0 && canAddUp,
-                clock.correct(now).wallMillis());
+        boolean addsUp = compaction.allows(now, merged, write.timestamp());
+        return new Write(write.origin(), write.timestamp(), write.unbroken(), addsUp, clock.correct(now).wallMillis());
     }
 
     /** Whether writes must leave expired hash fields to {@link ExpiredFields}, because another replica may have renewed them. */
@@ -153,7 +151,7 @@ public final class TypedWrites {
             long aboveTimestamp) {
         TypedValue value = replaced.isEmpty() ? repaired : names.continued(replaced, repaired);
         boolean isLarge = value.isLarge();
-        if (!isLarge || value.mostEncodedBytes() <= EntryBlock.MAX_MERGED_VALUE_BYTES) {
+        if (!isLarge || value.mostEncodedBytes() + value.writerBytes() <= EntryBlock.MAX_MERGED_VALUE_BYTES) {
             List<Entry> kept = map.siblings(key, now.nanos()).stream().filter(entry -> !replaced.contains(entry)
                     && entry.kind() == EntryKind.TYPED && TypedCopies.isOfType(entry, value.type())).toList();
             byte[] encoded = isLarge ? new byte[0] : value.encode();

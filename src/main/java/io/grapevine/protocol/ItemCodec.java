@@ -59,6 +59,8 @@ import java.util.List;
  *     first part
  * <li>8: deaths of a key, only for members that grant leases: as 2; {@code u64} hash of the key; the {@code clock}
  *     before which its other versions end too
+ * <li>9: stable patch: as 4, for a block of at most 1 MiB, with the steps of {@code types/StablePatch.java}. Only for
+ *     members with the capability 2^51, whose edits may also have the changes of {@code types/PatchedChanges.java}
  * </ul>
  */
 final class ItemCodec {
@@ -95,7 +97,7 @@ final class ItemCodec {
                 out.clock(deaths.endsBefore());
             }
         } else if (item instanceof Patch patch) {
-            out.u8(WireCodes.ITEM_PATCH);
+            out.u8(patch.isStable() ? WireCodes.ITEM_STABLE_PATCH : WireCodes.ITEM_PATCH);
             DotsCodec.write(out, patch.dot());
             out.clock(patch.timestamp());
             EntryCodec.writeLeft(out, patch.leftNanos());
@@ -175,7 +177,8 @@ final class ItemCodec {
                 Deaths dead = deaths(in);
                 yield new Deaths(dead.dots(), dead.cause(), dead.hops(), in.fixed64(), in.timestamp());
             }
-            case WireCodes.ITEM_PATCH -> patch(in);
+            case WireCodes.ITEM_PATCH -> patch(in, false);
+            case WireCodes.ITEM_STABLE_PATCH -> patch(in, true);
             case WireCodes.ITEM_TOUCH -> touch(in);
             case WireCodes.ITEM_EDIT -> edit(in);
             case WireCodes.ITEM_PART -> part(in);
@@ -196,18 +199,19 @@ final class ItemCodec {
         return new Deaths(dots, cause, hops);
     }
 
-    private static Patch patch(ByteReader in) throws MalformedDatagramException {
+    private static Patch patch(ByteReader in, boolean isStable) throws MalformedDatagramException {
         Dot dot = new Dot(in.origin(), in.number());
         long timestamp = in.timestamp();
         long leftNanos = EntryCodec.readLeft(in);
         Dot old = new Dot(in.origin(), in.number());
-        long length = EntryCodec.readLength(in, Patch.MAX_BLOCK_BYTES);
+        long length = EntryCodec.readLength(in, Patch.maxBlockBytes(isStable));
         long touch = EntryCodec.readTouch(in, length);
         int blockBytes = EntryCodec.blockBytes(length);
         long blockHash = in.fixed64();
         byte[] steps = in.bytes((int) in.varint(1, Patch.MAX_BLOCK_BYTES));
         int hops = hops(in);
-        return new Patch(dot, timestamp, touch, leftNanos, old, blockBytes, blockHash, new BytePatch(steps), DotsCodec.readDots(in), hops);
+        return new Patch(dot, timestamp, touch, leftNanos, old, blockBytes, blockHash, new BytePatch(steps), isStable,
+                DotsCodec.readDots(in), hops);
     }
 
     private static Part part(ByteReader in) throws MalformedDatagramException {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <li>2^40: reads framed messages about strong keys
  * <li>2^41: reads deltas from a TCP stream
  * <li>2^44: ranks versions by the beginnings of their values, and reads all flags of {@link ReplicationMessage.Gossip}
+ * <li>2^51: reads stable patches, also in edits
  * <li>2^58: its clock follows that of others
  * <li>2^59: gives two values that one run has begun under the same key separate TTLs
  * <li>2^61: has sources (docs/SOURCES.md)
@@ -59,8 +60,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long GENERATED_NAME = 1L << 47;
     /** The member grants freshness leases. */
     public static final long LEASES = 1L << 48;
+    /** The member reads stable patches of values with many writers. */
+    public static final long STABLE_PATCHES = 1L << 51;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES | STABLE_PATCHES;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

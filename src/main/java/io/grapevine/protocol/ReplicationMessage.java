@@ -121,17 +121,24 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param blockBytes the length of the new block
      * @param blockHash of the new block ({@link io.grapevine.crdt.OrMap#blockHash})
      * @param patch makes the new block out of the old one
+     * @param isStable whether that is a {@linkplain io.grapevine.crdt.CopyReader#stablePatch stable patch}
      * @param kills the dots that the entry has replaced
      */
-    record Patch(Dot dot, long timestamp, long touch, long leftNanos, Dot old, int blockBytes, long blockHash, BytePatch patch, List<Dot> kills, int hops)
-            implements Item {
+    record Patch(Dot dot, long timestamp, long touch, long leftNanos, Dot old, int blockBytes, long blockHash,
+            BytePatch patch, boolean isStable, List<Dot> kills, int hops) implements Item {
 
         /** Longer entries are fetched. So a datagram cannot take much memory. */
         public static final int MAX_BLOCK_BYTES = 128 << 10;
+        public static final int MAX_STABLE_BLOCK_BYTES = 1 << 20;
 
         public Patch {
             requireHops(hops);
-            require(blockBytes >= EntryCodec.MIN_BLOCK_BYTES && blockBytes <= MAX_BLOCK_BYTES, "a block of a size that no patched entry has");
+            require(blockBytes >= EntryCodec.MIN_BLOCK_BYTES && blockBytes <= maxBlockBytes(isStable),
+                    "a block of a size that no patched entry has");
+        }
+
+        public static int maxBlockBytes(boolean isStable) {
+            return isStable ? MAX_STABLE_BLOCK_BYTES : MAX_BLOCK_BYTES;
         }
 
         /** What is left to do if the old entry is missing. */

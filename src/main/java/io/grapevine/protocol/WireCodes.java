@@ -21,6 +21,7 @@ final class WireCodes {
     static final int ITEM_EDIT = 6;
     static final int ITEM_PART = 7;
     static final int ITEM_KEY_DEATHS = 8;
+    static final int ITEM_STABLE_PATCH = 9;
 
     private WireCodes() {}
 

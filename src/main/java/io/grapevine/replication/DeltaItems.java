@@ -18,6 +18,7 @@ import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes what one peer is sent out of the changes that wait for it: the entries as the map has them now, and in the shortest form. */
@@ -37,6 +38,7 @@ final class DeltaItems {
     private final OrMap map;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
+    private BooleanSupplier readsStablePatches = () -> false;
     /** Of the present delta. */
     private boolean isSlow;
     private int maxWholeBytes;
@@ -47,6 +49,11 @@ final class DeltaItems {
         this.map = map;
         this.replaced = replaced;
         this.replacedLarge = replacedLarge;
+    }
+
+    /** Sets what tells whether the peer reads stable patches. */
+    void setReadsStablePatches(BooleanSupplier reads) {
+        readsStablePatches = reads;
     }
 
     /**
@@ -173,8 +180,10 @@ final class DeltaItems {
         boolean uncertain = dot.equals(change.told) || isSlow;
         if (entry.largeValue() != null) {
             int room = uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES;
-            Edit edit = uncertain || !change.removed.isEmpty() ? replacedLarge.edits().edit(entry, version, kills, change.hops, room)
-                    : replacedLarge.edits().editOrStep(entry, version, kills, change.hops, room);
+            LargeEdits edits =
+                    readsStablePatches.getAsBoolean() ? replacedLarge.patchingEdits() : replacedLarge.edits();
+            Edit edit = uncertain || !change.removed.isEmpty() ? edits.edit(entry, version, kills, change.hops, room)
+                    : edits.editOrStep(entry, version, kills, change.hops, room);
             replacedLarge.onShared(entry.keyHash(), edit == null ? dot : edit.dot());
             return edit == null ? announcement(now, entry, kills, change.hops) : edit;
         }
@@ -276,7 +285,8 @@ final class DeltaItems {
             return null;
         }
         int room = payloadBytes - DELTA_OVERHEAD_BYTES - MAX_WRITE_OVERHEAD_BYTES - MAX_DOT_BYTES * (kills.size() + 1);
-        return room <= 0 ? null : replaced.patch(map, entry, version, kills, hops, room);
+        boolean isStable = map.typed().reader().hasManyWriters(entry) && readsStablePatches.getAsBoolean();
+        return room <= 0 ? null : replaced.patch(map, entry, version, kills, hops, room, isStable);
     }
 
     /** Whether the write takes at most this many bytes. The exact size is only computed if an upper bound is over the limit. */

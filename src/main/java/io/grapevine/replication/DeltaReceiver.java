@@ -184,7 +184,9 @@ final class DeltaReceiver {
     /** Makes the new entry out of the old one, which may have been replaced here meanwhile. If that is missing, the new one is fetched. */
     private void onPatch(Now now, Address from, Patch patch) {
         Entry old = map.dots().state(patch.dot()) == OrMap.State.UNKNOWN ? replaced.recent(map, patch.old()) : null;
-        byte[] block = old == null ? null : patch.patch().apply(old.wholeBlock(), patch.blockBytes());
+        byte[] block = old == null ? null
+                : patch.isStable() ? map.typed().reader().applyStable(patch.patch(), old)
+                : patch.patch().apply(old.wholeBlock(), patch.blockBytes());
         if (block != null && map.blockHash(block) == patch.blockHash()) {
             mergeEntry(now, from, VersionedEntry.of(patch.dot(), patch.timestamp(), patch.touch(), patch.leftNanos(), block), patch.kills(), patch.hops());
         } else {

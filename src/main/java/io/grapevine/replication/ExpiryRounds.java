@@ -106,6 +106,11 @@ public final class ExpiryRounds {
         return unixMillis - (now.nanos() - confirmedNanos) / 1_000_000 - 1;
     }
 
+    /** Whether this node has fetched what each peer had at a time. A round brings that about. */
+    public boolean hasComparedWithAll(long sinceNanos) {
+        return peers.met().filter(peer -> peer.comparisons.hasFetchedSince(sinceNanos)).count() == peers.size();
+    }
+
     /** An absent replica may have renewed what was written up to this timestamp. It is -1 if none is absent. */
     public long horizonTimestamp() {
         return isOnlyReplica() ? -1 : horizonTimestamp;

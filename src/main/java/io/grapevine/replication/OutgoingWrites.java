@@ -97,7 +97,7 @@ public final class OutgoingWrites {
     /** Keeps a replaced entry, so that the new one can be sent as a difference. */
     private void remember(Now now, Entry old, Entry by) {
         if (old.largeValue() == null) {
-            replaced.add(old);
+            replaced.add(map, old);
         } else {
             replacedLarge.add(now, old, by);
         }

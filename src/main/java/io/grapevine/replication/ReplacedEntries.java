@@ -29,10 +29,12 @@ final class ReplacedEntries {
     private static final int SAMPLE_COUNT = 4;
     private static final int SAMPLE_BYTES = 32;
 
+    private record Search(Dot later, boolean isStable) {}
+
     private static final class Replaced {
         final Entry entry;
-        /** The last entry for which no patch from this one was found. The other peers need no second search. */
-        @Nullable Dot unlike;
+        /** The last search for a patch from this entry that has failed. The other peers need no second one. */
+        @Nullable Search failed;
 
         Replaced(Entry entry) {
             this.entry = entry;
@@ -47,15 +49,17 @@ final class ReplacedEntries {
     private @Nullable Entry lastOld;
     private @Nullable Entry lastNew;
     private @Nullable BytePatch lastPatch;
+    private boolean wasLastStable;
 
     /** @param payloadBytes shorter entries fit into a datagram as they are */
     ReplacedEntries(int payloadBytes) {
         leastBytes = payloadBytes / 2;
     }
 
-    void add(Entry replaced) {
+    void add(OrMap map, Entry replaced) {
         int length = replaced.wholeBytes();
-        if (length < leastBytes || length > Patch.MAX_BLOCK_BYTES || replaced.isLocal()) {
+        if (length < leastBytes || replaced.isLocal()
+                || length > Patch.maxBlockBytes(map.typed().reader().hasManyWriters(replaced))) {
             return;
         }
         if (entries.put(replaced.dot(), new Replaced(replaced)) == null) {
@@ -74,7 +78,7 @@ final class ReplacedEntries {
             for (Dot kill : kills) {
                 Entry entry = map.dots().entry(kill);
                 if (entry != null && entry.largeValue() == null) {
-                    add(entry);
+                    add(map, entry);
                 }
             }
         }
@@ -139,26 +143,31 @@ final class ReplacedEntries {
      * @param version the entry as it is sent
      * @param kills the dots that the entry has replaced, the oldest first: the first one is what the peer has, if it has any
      */
-    @Nullable Patch patch(OrMap map, Entry entry, VersionedEntry version, List<Dot> kills, int hops, int maxBytes) {
-        Replaced old = entry.wholeBytes() > Patch.MAX_BLOCK_BYTES ? null : base(kills);
-        if (old == null || version.dot().equals(old.unlike)) {
+    @Nullable Patch patch(OrMap map, Entry entry, VersionedEntry version, List<Dot> kills, int hops, int maxBytes,
+            boolean isStable) {
+        Replaced old = entry.wholeBytes() > Patch.maxBlockBytes(isStable) ? null : base(kills);
+        Search search = new Search(version.dot(), isStable);
+        if (old == null || search.equals(old.failed)) {
             return null;
         }
-        BytePatch patch = difference(old.entry, entry, maxBytes);
+        BytePatch patch = difference(map, old.entry, entry, maxBytes, isStable);
         if (patch == null) {
-            old.unlike = lastPatch == null ? version.dot() : null;
+            old.failed = lastPatch == null ? search : null;
             return null;
         }
         byte[] block = version.wholeBlock();
         return new Patch(version.dot(), version.timestamp(), version.touch(), version.leftNanos(), old.entry.dot(),
-                block.length, map.blockHash(block), patch, kills, hops);
+                block.length, map.blockHash(block), patch, isStable, kills, hops);
     }
 
-    private @Nullable BytePatch difference(Entry old, Entry entry, int maxBytes) {
-        if (!old.equals(lastOld) || !entry.equals(lastNew)) {
+    private @Nullable BytePatch difference(OrMap map, Entry old, Entry entry, int maxBytes, boolean isStable) {
+        if (!old.equals(lastOld) || !entry.equals(lastNew) || isStable != wasLastStable) {
             lastOld = old;
             lastNew = entry;
-            lastPatch = BytePatch.between(old.wholeBlock(), entry.wholeBlock(), maxBytes);
+            wasLastStable = isStable;
+            lastPatch = isStable
+                    ? map.typed().reader().stablePatch(old, entry, maxBytes)
+                    : BytePatch.between(old.wholeBlock(), entry.wholeBlock(), maxBytes);
         }
         BytePatch patch = lastPatch;
         return patch == null || patch.steps().length > maxBytes ? null : patch;

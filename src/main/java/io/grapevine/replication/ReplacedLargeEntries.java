@@ -48,7 +48,8 @@ final class ReplacedLargeEntries {
     /** The oldest first. */
     private final Map<Dot, KeptEntry> entries = new LinkedHashMap<>();
     private long maxBytes;
-    private final LargeEdits edits = new LargeEdits(this);
+    private final LargeEdits edits = new LargeEdits(this, false);
+    private final LargeEdits patchingEdits = new LargeEdits(this, true);
     /** The entry that was added last. */
     private @Nullable Dot newest;
     /** What this node has written, and no peer has heard of. */
@@ -70,6 +71,11 @@ final class ReplacedLargeEntries {
 
     LargeEdits edits() {
         return edits;
+    }
+
+    /** The edits for peers that read stable patches. */
+    LargeEdits patchingEdits() {
+        return patchingEdits;
     }
 
     /** This node has written an entry, and will tell its peers of it. */
@@ -137,7 +143,8 @@ final class ReplacedLargeEntries {
 
     /** An entry was replaced by one that a peer has, too. */
     void keep(Now now, Entry replaced, EntryBlock by) {
-        long kept = keptBytes(replaced, by);
+        LargeValue value = replaced.largeValue();
+        long kept = keptBytes(replaced, by) + (value == null ? 0 : value.unsharedBytes());
         if (kept <= maxBytes / 2 && entries.putIfAbsent(replaced.dot(), new KeptEntry(replaced, kept, now.nanos())) == null) {
             newest = replaced.dot();
             bytes += kept;
@@ -212,6 +219,7 @@ final class ReplacedLargeEntries {
         }
         newest = null;
         edits.forget();
+        patchingEdits.forget();
     }
 
     void clear() {
@@ -223,6 +231,7 @@ final class ReplacedLargeEntries {
         fetchedBytes = 0;
         bytes = 0;
         edits.forget();
+        patchingEdits.forget();
     }
 
     /** As {@link Replication#shrinkBuffers}. */

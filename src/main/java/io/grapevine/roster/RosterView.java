@@ -132,6 +132,14 @@ public final class RosterView {
         return horizon() >= 0;
     }
 
+    /** Whether an absent member was lost before this timestamp, or at an unknown time. */
+    public boolean isAnyAbsentSince(long timestamp) {
+        return gossip.roster().rows().stream()
+                .filter(this::isAbsent)
+                .anyMatch(row ->
+                        row.presence() == Presence.PRESENT || row.status().horizon() < timestamp);
+    }
+
     /** An absent member may have the values that began up to this timestamp. It is -1 if none is absent. */
     public long horizon() {
         long horizon = gossip.roster().isFounded() ? previous.horizon() : Long.MAX_VALUE;

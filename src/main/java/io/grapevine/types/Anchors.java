@@ -3,6 +3,9 @@ package io.grapevine.types;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,10 +53,36 @@ final class Anchors {
     static Fields renew(Fields fields, Write write, Field object, byte[] id) {
         byte[] name = name(id, fields.writers().writer(write));
         Field anchor = fields.find(name);
-        if (anchor == null || !holds(anchor.newest(), object)) {
+        if (anchor == null) {
+            return withoutUnused(fields, write, id).set(write, name, text(object.newest()));
+        } else if (!holds(anchor.newest(), object)) {
             return fields.set(write, name, text(object.newest()));
         }
         return anchor.newest().timestamp() == write.timestamp() ? fields : fields.set(write, name, anchor.newest().text());
+    }
+
+    /**
+     * Removes the anchors of writers that have no cell in any member, once they are the majority. Every version without
+     * such an anchor has seen the end of those cells, and the writer's next write brings a new anchor.
+     */
+    private static Fields withoutUnused(Fields fields, Write write, byte[] id) {
+        byte[] prefix = DocumentNames.anchorPrefix(id);
+        int firstAnchor = fields.rank(prefix);
+        int anchorsEnd = fields.rank(DocumentNames.behind(prefix));
+        int firstMember = fields.rank(id);
+        int membersEnd = fields.rank(DocumentNames.behind(id));
+        if (anchorsEnd - firstAnchor <= 2 * (membersEnd - firstMember)) {
+            return fields;
+        }
+        Set<Writer> used = new TreeSet<>();
+        fields.visit(firstMember, membersEnd, member -> member.cells().forEach(cell -> used.add(cell.writer())));
+        SortedSet<Field> unused = new TreeSet<>();
+        fields.visit(firstAnchor, anchorsEnd, anchor -> {
+            if (!used.contains(anchor.newest().writer())) {
+                unused.add(anchor);
+            }
+        });
+        return fields.removeAll(write, unused);
     }
 
     private static boolean holds(Cell anchor, Field object) {

@@ -14,6 +14,9 @@ public final class CounterValue extends TypedValue {
     /** A counter is a hash whose only field has this name. */
     public static final byte[] NAME = {};
 
+    /** Compaction keeps the additions of a node that was cut off for at most this long: two days, in timestamps. */
+    public static final long TOLERATED_ABSENCE = 2 * EndedRuns.DAY;
+
     CounterValue(Fields fields) {
         super(fields);
     }
@@ -40,6 +43,11 @@ public final class CounterValue extends TypedValue {
     /** The number as text, in decimal notation without an exponent. A text that nobody has added to is returned as it was written. */
     public byte[] text() {
         return Objects.requireNonNullElse(Increments.text(fields().content(NAME)), Decimals.text(BigDecimal.ZERO));
+    }
+
+    /** Whether a write with this timestamp would compact the counter, if it {@linkplain Write#addsUp may}. */
+    public boolean hasManyOldWriters(long timestamp) {
+        return EndedRuns.areMany(fields(), timestamp);
     }
 
     /** Adds to an integer. Refuses a sum that does not fit into 64 bits. */

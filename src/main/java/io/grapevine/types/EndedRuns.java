@@ -21,12 +21,9 @@ final class EndedRuns {
 
     /** So many old slots are added up at once. Counters that never had more keep them all. */
     static final int MANY = 256;
-    /** With so many slots, younger ones are added up as well, so that there is room for new ones. */
-    private static final int VERY_MANY = Writers.MAX_WRITERS / 2;
 
     static final long DAY = 24L * 60 * 60 * 1_000 << ValueWriter.COUNTER_BITS;
     private static final long DELAY = 7 * DAY;
-    private static final long SHORT_DELAY = 3 * DAY;
 
     private EndedRuns() {}
 
@@ -49,19 +46,20 @@ final class EndedRuns {
         return place < 0 || write.timestamp() - counter.writers().since(place) < DAY ? write : write.inNewSlot();
     }
 
+    /** Whether a counter has enough old writers for a write with this timestamp to add them up. */
+    static boolean areMany(Fields counter, long timestamp) {
+        return counter.writers().countUntil(timestamp - DELAY) >= MANY;
+    }
+
     /** Returns a counter with the same number that has forgotten ended runs, if there are many. */
     static Fields addUp(Fields counter, Write write) {
+        if (!write.addsUp() || !areMany(counter, write.timestamp())) {
+            return counter;
+        }
         Writers writers = counter.writers();
-        if (!write.addsUp() || writers.size() < MANY) {
-            return counter;
-        }
-        long delay = writers.size() < VERY_MANY ? DELAY : SHORT_DELAY;
-        long horizon = write.timestamp() - delay;
-        if (writers.countUntil(horizon) < MANY) {
-            return counter;
-        }
+        long horizon = write.timestamp() - DELAY;
         Cell content = counter.content(CounterValue.NAME);
-        Cell left = content == null ? null : addUp(content, horizon, write.timestamp() - delay / 3);
+        Cell left = content == null ? null : addUp(content, horizon, write.timestamp() - DELAY / 3);
         return new Fields(writers.forgetting(horizon, left), left == null ? null : Tree.of(List.of(Field.of(CounterValue.NAME, left))));
     }
 

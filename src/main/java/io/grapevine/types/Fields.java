@@ -2,7 +2,6 @@ package io.grapevine.types;
 
 import io.grapevine.base.ContentHash;
 import io.grapevine.types.Cell.Sum;
-import io.grapevine.types.RefusedWriteException.Why;
 import java.lang.ref.WeakReference;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -235,11 +234,8 @@ final class Fields {
         Slot last = after == 0 ? null : slots.get(after - 1);
         if (last != null && last.writer().equals(writer)) {
             slots.set(after - 1, new Slot(writer, last.since(), write.timestamp(), Decimals.stripped(last.sum().add(amount))));
-        } else if (slots.size() < Writers.MAX_WRITERS) {
-            slots.add(after, new Slot(writer, write.timestamp(), write.timestamp(), Decimals.stripped(amount)));
         } else {
-            throw new RefusedWriteException(Why.TOO_MANY_WRITERS,
-                    "this counter was incremented by " + slots.size() + " origins (starts of nodes), and takes no more; set it to a number to go on");
+            slots.add(after, new Slot(writer, write.timestamp(), write.timestamp(), Decimals.stripped(amount)));
         }
         Writer setter = before == null ? null : before.setter();
         long setAt = before == null ? 0 : before.setAt();

@@ -30,20 +30,24 @@ final class LeafWriter<T extends Packable<T>> {
         if (!isPacking) {
             return new PlainLeaf<>(items.toArray(), null);
         }
-        Packing<T> known = packing;
-        Packing<T> next = including(known == null ? items.get(0).packing() : known, items);
-        if (next != known && next.isCrowded(items.size())) {
-            next = including(items.get(0).packing(), items);
-        }
-        packing = next;
+        Packing<T> known = packing == null ? items.get(0).packing() : packing;
         int bytes = 0;
         boolean hasLongName = false;
         for (T item : items) {
             bytes += item.packedBytes();
             hasLongName |= item.hasLongName();
         }
-        // A long item is shared with readers, and not copied for each of them.
-        Leaf<T> packed = hasLongName || bytes > Leaf.MAX_BYTES && items.size() == 1 ? null : PackedLeaf.of(items, next, bytes);
+        if (hasLongName || bytes > Leaf.MAX_BYTES && items.size() == 1) {
+            // A long item is shared with readers, and not copied for each of them. The packing does not need its
+            // writers, which would take quadratic time to add.
+            return new PlainLeaf<>(items.toArray(), known);
+        }
+        Packing<T> next = including(known, items);
+        if (next != known && next.isCrowded(items.size())) {
+            next = including(items.get(0).packing(), items);
+        }
+        packing = next;
+        Leaf<T> packed = PackedLeaf.of(items, next, bytes);
         return packed == null ? new PlainLeaf<>(items.toArray(), next) : packed;
     }
 

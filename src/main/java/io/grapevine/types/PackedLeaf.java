@@ -123,9 +123,12 @@ final class PackedLeaf<T extends Packable<T>> extends Leaf<T> {
         if (before != null) {
             before.item = isNew ? null : get(place);
         }
-        Packing<T> next = packing.including(item);
         int newSize = isNew ? count() + 1 : count();
-        if (newSize > MAX_ITEMS || item.hasLongName() || bytes.length + item.packedBytes() > 2 * MAX_BYTES || next != packing && next.isCrowded(newSize)) {
+        if (newSize > MAX_ITEMS || item.hasLongName() || bytes.length + item.packedBytes() > 2 * MAX_BYTES) {
+            return null;
+        }
+        Packing<T> next = packing.including(item);
+        if (next != packing && next.isCrowded(newSize)) {
             return null;
         }
         GrowingBytes added = new GrowingBytes(item.packedBytes());

@@ -17,7 +17,7 @@ public final class RefusedWriteException extends IllegalArgumentException {
         OVERFLOW,
         /** The document would have too many objects and arrays in each other. */
         TOO_DEEP,
-        /** The value has been written by too many origins. */
+        /** Not reported any more. It remains for programs that refer to it. */
         TOO_MANY_WRITERS
     }
 

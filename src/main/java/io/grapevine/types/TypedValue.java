@@ -315,7 +315,17 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
 
     @Override
     public long weightBytes() {
-        return fields.weightBytes();
+        return fields.weightBytes() + writerBytes();
+    }
+
+    /** About how much memory a long list of writers takes, which is more than its encoded length. */
+    public final long writerBytes() {
+        return fields.writers().weightBytes();
+    }
+
+    @Override
+    public final long unsharedBytes() {
+        return fields.writers().unsharedBytes();
     }
 
     @Override
@@ -349,6 +359,11 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     }
 
     @Override
+    public final byte @Nullable [] patchSince(LargeValue earlier, int mostBytes) {
+        return earlier instanceof TypedValue value ? PatchedChanges.between(value, this, mostBytes) : null;
+    }
+
+    @Override
     public final long changedBytesSince(@Nullable LargeValue earlier) {
         return containsWritesOf(earlier) && earlier instanceof TypedValue value ? fields.changedBytesSince(value.fields) : Long.MAX_VALUE;
     }
@@ -361,7 +376,9 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     @Override
     public final @Nullable TypedValue changed(byte[] changes) {
         try {
-            return ValueChanges.apply(this, changes);
+            return PatchedChanges.isFormOf(changes)
+                    ? PatchedChanges.apply(this, changes)
+                    : ValueChanges.apply(this, changes);
         } catch (InvalidValueException e) {
             return null;
         }

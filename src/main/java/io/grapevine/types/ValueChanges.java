@@ -83,7 +83,11 @@ final class ValueChanges {
         for (int left = in.readFieldCount(); left > 0; left--) {
             removed.add(in.readName());
         }
-        TypedValue part = new ValueReader(changes, in.position(), changes.length).read();
+        return apply(earlier, new ValueReader(changes, in.position(), changes.length).read(), removed);
+    }
+
+    /** Returns a value with the writers and fields of a part, and without the fields that have these names. */
+    static TypedValue apply(TypedValue earlier, TypedValue part, List<byte[]> removed) throws InvalidValueException {
         if (part.type().code() != earlier.type().code()) {
             throw new InvalidValueException("changes of a " + part.type() + ", for a " + earlier.type());
         }

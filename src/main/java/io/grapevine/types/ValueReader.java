@@ -177,12 +177,16 @@ final class ValueReader extends CheckedCursor {
         } while ((head & ValueWriter.MORE) != 0);
     }
 
-    private void skipContent(int head) throws InvalidValueException {
+    void skipCellText(int head) throws InvalidValueException {
         if ((head & ValueWriter.TEXT_KIND) == ValueWriter.INTEGER) {
             varint();
         } else if ((head & ValueWriter.TEXT_KIND) != 0) {
             skipText();
         }
+    }
+
+    private void skipContent(int head) throws InvalidValueException {
+        skipCellText(head);
         if ((head & ValueWriter.SUM) != 0) {
             if (varint() != 0) {
                 skipTimestamp();
@@ -191,16 +195,20 @@ final class ValueReader extends CheckedCursor {
                 varint();
                 skipTimestamp();
                 skipTimestamp();
-                if ((varint() & 1) == 0) {
-                    varint();
-                } else {
-                    skipText();
-                }
+                skipNumber();
             }
         }
     }
 
-    private void skipTimestamp() throws InvalidValueException {
+    void skipNumber() throws InvalidValueException {
+        if ((varint() & 1) == 0) {
+            varint();
+        } else {
+            skipText();
+        }
+    }
+
+    void skipTimestamp() throws InvalidValueException {
         if ((varint() & 1) != 0) {
             varint();
         }

@@ -43,6 +43,12 @@ public final class VersionVector implements VersionContext {
         return writers.lastOf(run);
     }
 
+    /** The timestamp of the last write of a {@linkplain WriterVisitor writer}; 0 if the value contains none. */
+    public long lastWrite(long since, long run) {
+        int index = ValueMarks.isMark(run) ? -1 : writers.indexOf(new Writer(since, run));
+        return index < 0 ? 0 : writers.last(index);
+    }
+
     @Override
     public boolean contains(VersionContext other) {
         Writers theirs = ((VersionVector) other).writers;

@@ -1,7 +1,6 @@
 package io.grapevine.types;
 
 import io.grapevine.base.Origin;
-import io.grapevine.types.RefusedWriteException.Why;
 import java.util.Arrays;
 import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -11,12 +10,15 @@ import org.jspecify.annotations.Nullable;
  * removed from one that was never there. In the literature this is a causal context, or a version vector.
  *
  * <p>A writer cannot be forgotten while there is a copy of the value that may contain a write of it, and a node that comes
- * back after days may have one. So the list only grows, and {@link #MAX_WRITERS} bounds it. Only counters forget writers: see {@link EndedRuns}.
+ * back after days may have one. So the list only grows. Only counters forget writers: see {@link EndedRuns}.
  */
 sealed class Writers permits OnlyWriter {
 
-    /** With this many writers, a value does not accept new ones. They take up to 30 bytes each, mostly 15 to 20. */
-    static final int MAX_WRITERS = 4_096;
+    /** The {@linkplain #weightBytes weight} leaves out this many writers, which most values never exceed. */
+    private static final int UNWEIGHED_COUNT = 64;
+    /** The memory of a writer's places in the arrays, which each version has for itself, and of its shared id. */
+    private static final int PLACE_BYTES = 12;
+    private static final int ID_BYTES = 32;
 
     /** The most bytes of one encoded writer. */
     static final int MAX_ENCODED_BYTES = 30;
@@ -39,6 +41,16 @@ sealed class Writers permits OnlyWriter {
 
     int size() {
         return ids.length;
+    }
+
+    /** About how much memory a long list takes. */
+    long weightBytes() {
+        return (long) (PLACE_BYTES + ID_BYTES) * Math.max(0, size() - UNWEIGHED_COUNT);
+    }
+
+    /** The part of the {@link #weightBytes} that the next version does not share. */
+    long unsharedBytes() {
+        return (long) PLACE_BYTES * Math.max(0, size() - UNWEIGHED_COUNT);
     }
 
     Writer id(int index) {
@@ -124,9 +136,12 @@ sealed class Writers permits OnlyWriter {
 
     /** Whether these writes include all the others. */
     boolean containAll(Writers others) {
+        int index = 0;
         for (int i = 0; i < others.ids.length; i++) {
-            int index = indexOf(others.ids[i]);
-            if (index < 0 || last[index] < others.last[i]) {
+            while (index < ids.length && ids[index].compareTo(others.ids[i]) < 0) {
+                index++;
+            }
+            if (index == ids.length || !ids[index].equals(others.ids[i]) || last[index] < others.last[i]) {
                 return false;
             }
         }
@@ -138,10 +153,6 @@ sealed class Writers permits OnlyWriter {
         int place = placeOf(write.origin());
         if (place >= 0 && (write.unbroken() || ids[place].since() == write.timestamp())) {
             return ids[place];
-        }
-        if (ids.length >= MAX_WRITERS) {
-            throw new RefusedWriteException(Why.TOO_MANY_WRITERS,
-                    "this value was written by " + ids.length + " origins (starts of nodes), and takes no more; remove it and write it again");
         }
         return write.newWriter();
     }

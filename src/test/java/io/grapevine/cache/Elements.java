@@ -165,7 +165,7 @@ final class Elements {
         return ("<" + number + ">" + "x".repeat(bytes)).getBytes(UTF_8);
     }
 
-    private static TypedValue patch(TypedValue document, Write write, String json) {
+    static TypedValue patch(TypedValue document, Write write, String json) {
         return DocumentPatch.merge(json.getBytes(UTF_8)).apply((DocumentValue) document, write);
     }
 }

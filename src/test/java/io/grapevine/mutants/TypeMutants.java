@@ -46,6 +46,9 @@ final class TypeMutants {
                         .edit(CELL, "isSum || sum.setter() == null", "sum.setter() == null"),
                 Mutant.ofTest("types: what some nodes do not have yet is added up", "types.TypedValueTest", "aSlotThatHasJustChangedIsNotAddedUp")
                         .edit("types/EndedRuns.java", "slot.timestamp() > settled", "slot.timestamp() < 0"),
+                Mutant.ofTest("types: a counter is compacted during a partition", "cache.OldValuesLaws",
+                                "aCounterIsCompactedOnlyAfterALongPartitionHasHealed")
+                        .edit("node/CompactionCheck.java", "timestamp - CounterValue.TOLERATED_ABSENCE", "0"),
                 ofWeeks("a run goes on with a slot that others add up").edit("types/EndedRuns.java", " < DAY ? write", " > 0 ? write"),
                 ofHistory("a writer goes on with a copy that lacks its last writes")
                         .edit(WRITERS, "(write.unbroken() || ids[place].since() == write.timestamp())", "ids[place].since() > 0"),

@@ -176,7 +176,8 @@ public final class RandomMessages {
             case 0 -> new Write(version(), list(3, this::dot), random.nextInt(200));
             case 4 -> new Touch(dot(), clock(), chance() ? VersionedEntry.FOREVER : count(), 4 + random.nextInt(100_000), random.nextInt(), random.nextInt(200));
             case 2 -> new Patch(dot(), clock(), chance() ? 0 : clock(), chance() ? VersionedEntry.FOREVER : count(), dot(), 5 + random.nextInt(Patch.MAX_BLOCK_BYTES - 5),
-                    random.nextLong(), new BytePatch(Samples.utf8(text(1, 40))), list(3, this::dot), random.nextInt(200));
+                    random.nextLong(), new BytePatch(Samples.utf8(text(1, 40))), chance(), list(3, this::dot),
+                    random.nextInt(200));
             case 1 -> new Deaths(list(10, this::dot), any(RemovalCause.values()), random.nextInt(3),
                     0, random.nextInt(3));
             default -> announcement();

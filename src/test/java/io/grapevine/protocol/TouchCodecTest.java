@@ -26,7 +26,7 @@ final class TouchCodecTest {
         Dot old = new Dot(new Origin(1, 2), 299);
         VersionedEntry version = VersionedEntry.of(dot, 5L << 16, TIME, HOUR, EntryBlock.pack(Samples.utf8("k"), new byte[0], Samples.utf8("v")));
         Delta delta = new Delta(7, 1, List.of(new Touch(dot, TIME, HOUR, 10_004, 0x1020_3040, 0), new Write(version, List.of(), 0),
-                new Patch(dot, 5L << 16, TIME, HOUR, old, 1_000, 77, new BytePatch(new byte[] {1, 2}), List.of(), 0)));
+                new Patch(dot, 5L << 16, TIME, HOUR, old, 1_000, 77, new BytePatch(new byte[] {1, 2}), false, List.of(), 0)));
         Envelope envelope = new Envelope(EnvelopeHeader.PLAIN, new Origin(3, 4), 6L << 16, List.of(delta));
         byte[] bytes = Samples.codec().encode(envelope);
         assertThat(GoldenTest.lines(bytes)).isEqualTo("""

@@ -230,7 +230,7 @@ final class DeltaQueueTest {
         MapChange first = side.put("a", value, VersionedEntry.FOREVER);
         value[12_345]++;
         MapChange second = side.put("a", value, VersionedEntry.FOREVER);
-        side.replaced.add(Side.entry(first));
+        side.replaced.add(side.map, Side.entry(first));
         offer(second);
         Patch patch = (Patch) next(NOW).items().get(0);
         assertThat(patch.dot()).isEqualTo(dot(second));
@@ -329,12 +329,12 @@ final class DeltaQueueTest {
         MapChange first = side.put("a", value, VersionedEntry.FOREVER);
         value[1]++;
         MapChange lost = side.put("a", value, VersionedEntry.FOREVER);
-        side.replaced.add(Side.entry(first));
+        side.replaced.add(side.map, Side.entry(first));
         offer(lost);
         next(NOW);
         value[2]++;
         MapChange last = side.put("a", value, VersionedEntry.FOREVER);
-        side.replaced.add(Side.entry(lost));
+        side.replaced.add(side.map, Side.entry(lost));
         deltaQueue.offer(NOW.plusNanos(MILLI), new PendingChange(last.key(), dot(last), last.kills(), last.cause(), 0));
         Now later = NOW.plusNanos(2 * SECOND);
         deltaQueue.onWakeup(later);

@@ -12,8 +12,10 @@ import io.grapevine.driver.ReceivedDatagram;
 import io.grapevine.driver.StreamTransport;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
+import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.node.strong.StrongNode;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.tools.sim.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -44,6 +47,9 @@ public final class InMemoryCluster {
     /** Accepted streams have even numbers. */
     private long lastAccepted;
     private long streamedBytes;
+    private long datagramBytes;
+    private long skippedMillis;
+    private final BiFunction<Integer, Long, Member> newMember;
     private Runnable afterEvent = () -> {};
 
     /** One node, and its side of the network. */
@@ -54,16 +60,19 @@ public final class InMemoryCluster {
         long wakeupNanos;
         int side;
 
-        Member(int index, SplittableRandom random, long maxBytes, CacheSettings settings) {
+        Member(int index, SplittableRandom random, long maxBytes, CacheSettings settings, long capabilities) {
             address = new Address("10.0.0." + (index + 1), 7946);
             NodeClock clock = new NodeClock(() -> nanos, InMemoryCluster.this::wallMillis, () -> -1);
-            driver = new NodeDriver(StrongNode.attach(new Node(SimulatedCluster.withMaxBytes(SimulatedCluster.settings("node-" + index, address), maxBytes), random, clock.now())), clock);
+            NodeSettings ofNode = SimulatedCluster.settings("node-" + index, address);
+            ofNode = SimulatedCluster.withMaxBytes(ofNode, maxBytes).withCapabilities(capabilities);
+            driver = new NodeDriver(StrongNode.attach(new Node(ofNode, random, clock.now())), clock);
             cache = new ByteKeyCache(driver, settings);
         }
 
         @Override
         public boolean send(Datagram datagram) {
             Member to = at(datagram.to());
+            datagramBytes += datagram.bytes().length;
             if (to.side == side) {
                 later(() -> {
                     to.driver.onDatagrams(to.driver.epoch(), List.of(new ReceivedDatagram(address, datagram.bytes())));
@@ -104,15 +113,25 @@ public final class InMemoryCluster {
     /** Starts the nodes, and runs until all are ready. */
     public InMemoryCluster(long seed, int size, long maxBytes, CacheSettings settings) {
         SplittableRandom random = new SplittableRandom(seed);
+        newMember = (index, capabilities) -> new Member(index, random.split(), maxBytes, settings, capabilities);
         for (int i = 0; i < size; i++) {
-            members.add(new Member(i, random.split(), maxBytes, settings));
+            members.add(newMember.apply(i, MemberTraits.OF_EACH_NODE));
         }
-        for (Member member : members) {
-            member.driver.attach(member, member);
-            member.driver.beginLoop();
-            member.driver.onSeeds(members.stream().map(seedNode -> seedNode.address).toList(), 0);
-        }
+        members.forEach(this::start);
         awaitEqual();
+    }
+
+    private void start(Member member) {
+        member.driver.attach(member, member);
+        member.driver.beginLoop();
+        member.driver.onSeeds(members.stream().map(seedNode -> seedNode.address).toList(), 0);
+    }
+
+    /** Kills a node, and starts an empty one in its place, which announces these capabilities. */
+    public void restart(int index, long capabilities) {
+        members.get(index).side = -1;
+        members.set(index, newMember.apply(index, capabilities));
+        start(members.get(index));
     }
 
     public int size() {
@@ -128,7 +147,7 @@ public final class InMemoryCluster {
     }
 
     public long wallMillis() {
-        return LoneNode.START_WALL_MILLIS + nanos / 1_000_000;
+        return LoneNode.START_WALL_MILLIS + skippedMillis + nanos / 1_000_000;
     }
 
     /** Sets a check that runs after each delivery and each wake-up. */
@@ -139,6 +158,16 @@ public final class InMemoryCluster {
     /** How many bytes all frames had that have arrived so far. */
     public long streamedBytes() {
         return streamedBytes;
+    }
+
+    /** As {@link #streamedBytes}, with all datagrams that were sent. */
+    public long sentBytes() {
+        return streamedBytes + datagramBytes;
+    }
+
+    /** Sets all wall clocks forward. */
+    public void skip(Duration time) {
+        skippedMillis += time.toMillis();
     }
 
     /** Whether no datagram or frame is on its way. */

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.Test;
  */
 final class DocumentRemovalLaws {
 
-    private static final int HISTORIES = Integer.getInteger("histories", 150);
+    private static final int HISTORIES = Integer.getInteger("histories", 225);
     private static final int STEPS = 50;
     private static final Pattern TOKEN = Pattern.compile("#\\d+#");
 
     private static final class Replica {
 
-        private final Origin origin;
+        private Origin origin;
         private long clock;
         private DocumentValue document = DocumentValue.EMPTY;
 
@@ -44,6 +44,10 @@ final class DocumentRemovalLaws {
         Write write() {
             clock = Math.max(clock, document.timestamp()) + 1;
             return new Write(origin, clock, true);
+        }
+
+        void restart() {
+            origin = new Origin(0, origin.low() + 100);
         }
 
         void patch(String patch) {
@@ -61,10 +65,12 @@ final class DocumentRemovalLaws {
         private final List<Replica> replicas = new ArrayList<>();
         /** Versions that are on their way, and arrive in any order. */
         private final List<DocumentValue> sent = new ArrayList<>();
+        private final boolean restarts;
         private int tokens;
 
         History(int seed) {
             random = new SplittableRandom(seed);
+            restarts = seed % 3 == 0;
             for (int i = 0; i < 2 + seed % 2; i++) {
                 replicas.add(new Replica(i, (1L << 40) + random.nextInt(1_000)));
             }
@@ -76,6 +82,9 @@ final class DocumentRemovalLaws {
 
         void step() throws InvalidValueException {
             Replica replica = any(replicas);
+            if (restarts && random.nextBoolean()) {
+                replica.restart();
+            }
             if (random.nextInt(5) < 2) {
                 replica.receive(sent.isEmpty() || random.nextBoolean() ? any(replicas).document : sent.remove(random.nextInt(sent.size())));
                 // A merged value may be stored, as when it gets another ttl.

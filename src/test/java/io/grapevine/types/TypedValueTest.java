@@ -164,19 +164,6 @@ final class TypedValueTest {
         assertRefused(Why.NOT_A_NUMBER, () -> top.put(by(ONE), bytes("m"), Double.NaN));
     }
 
-    @Test
-    void takesNoMoreWritersThanTheLimit() {
-        CounterValue counter = CounterValue.ZERO;
-        for (int i = 0; i < Writers.MAX_WRITERS; i++) {
-            counter = counter.add(by(new Origin(0, i)), 1);
-        }
-        CounterValue full = counter;
-        assertThat(full.text()).asString(UTF_8).isEqualTo("4096");
-        assertRefused(Why.TOO_MANY_WRITERS, () -> full.add(by(new Origin(0, 4_096)), 1));
-        assertThat(full.add(by(new Origin(0, 77)), 1).text()).asString(UTF_8).isEqualTo("4097");
-        assertThat(full.encode().length).isLessThan(30 * Writers.MAX_WRITERS);
-    }
-
     /** In a cluster that starts 150 nodes a day. One of them runs all the time. */
     @Slow
     @Test

@@ -110,9 +110,6 @@ public final class CounterCommands {
         try {
             return values.changeField(onWrite, key, CounterValue.NAME, CounterValue.ZERO, change);
         } catch (RefusedWriteException e) {
-            if (e.why() == Why.TOO_MANY_WRITERS) {
-                throw e;
-            }
             throw new CommandException(e.why() == Why.OVERFLOW ? NOT_FINITE : notANumber);
         }
     }

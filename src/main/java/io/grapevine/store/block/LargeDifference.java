@@ -39,6 +39,12 @@ public final class LargeDifference {
 
     /** Computes a difference of at most about {@code mostBytes}. Returns null if there is none, or if one of the entries has no large value. */
     public static @Nullable LargeDifference between(EntryBlock earlier, EntryBlock later, int mostBytes) {
+        return between(earlier, later, mostBytes, false);
+    }
+
+    /** @param mayPatch whether the receiver reads the form of {@link LargeValue#patchSince} */
+    public static @Nullable LargeDifference between(
+            EntryBlock earlier, EntryBlock later, int mostBytes, boolean mayPatch) {
         LargeValue before = earlier.largeValue();
         LargeValue after = later.largeValue();
         int mostHeadBytes = Math.min(mostBytes, later.block().length + PATCH_OVERHEAD_BYTES);
@@ -47,6 +53,10 @@ public final class LargeDifference {
             return null;
         }
         byte[] changes = after.changesSince(before, mostBytes - head.steps().length);
+        if (mayPatch && (changes == null || changes.length > mostBytes / 2)) {
+            byte[] patch = after.patchSince(before, changes == null ? mostBytes - head.steps().length : changes.length);
+            changes = patch == null ? changes : patch;
+        }
         return changes == null ? null : new LargeDifference(later.block().length, head, changes, hash(later.block(), after));
     }
 
