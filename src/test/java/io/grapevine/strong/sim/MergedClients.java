@@ -17,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,6 @@ final class MergedClients {
 
     private final Simulator simulator;
     private final MergedKnowledge knowledge;
-    private final Supplier<List<NodeProcess>> running;
     private final boolean expiresFields;
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
     private final Map<String, ValueType> usualTypes = new HashMap<>();
@@ -55,16 +53,14 @@ final class MergedClients {
     /** The last write or removal of the session, by key. */
     private final Map<String, MergedStep> sessionSteps = new LinkedHashMap<>();
 
-    MergedClients(Simulator simulator, MergedKnowledge knowledge, Supplier<List<NodeProcess>> running,
-            boolean areClocksRight, boolean expiresFields) {
-        this.running = running;
+    MergedClients(Simulator simulator, MergedKnowledge knowledge, boolean areClocksRight, boolean expiresFields) {
         this.knowledge = knowledge;
         this.simulator = simulator;
         this.expiresFields = expiresFields;
         for (int number = 0; number < 12; number++) {
             String key = PREFIX + number / 3 + "/" + number % 3;
             keys.add(key);
-            models.put(key, new MergedModel(areClocksRight, run -> ((NodeProcess) run).isAlive()));
+            models.put(key, new MergedModel(areClocksRight));
             usualTypes.put(key, simulator.pick(List.of(ValueType.values())));
         }
     }
@@ -112,6 +108,25 @@ final class MergedClients {
         }
     }
 
+    /** A login reaches a node that is cut off. The client repeats it at another node, and logs out there. */
+    void retryLoginAndLogOut(NodeProcess away, NodeProcess other) {
+        String key = simulator.pick(keys);
+        for (NodeProcess node : List.of(away, other)) {
+            send(node, () -> run(node, key, Kind.PUT, ValueType.DOCUMENT, 3_600 * SECOND));
+            simulator.run(SECOND);
+        }
+        send(other, () -> run(other, key, Kind.REMOVE, ValueType.DOCUMENT, WriteOptions.FOREVER));
+    }
+
+    /** Touches more keys than a node remembers touches of. They are missing, which keeps the simulation fast. */
+    void touchOtherKeys(NodeProcess node) {
+        node.driver().run((core, now) -> {
+            for (int i = 0; i < 66_000; i++) {
+                core.writes().onTouched(now, core.map().keyAt(("other/" + i).getBytes(UTF_8)), SECOND);
+            }
+        });
+    }
+
     /** Runs the handler of a request, and passes its reply through the node's {@link ReplyGate}. */
     private void send(NodeProcess node, Runnable handler) {
         mirrors.computeIfAbsent(node, followed -> new FeedMirror(followed.cache(), keys));
@@ -121,8 +136,7 @@ final class MergedClients {
         node.driver().takeSyncWait();
         int first = knowledge.nextNumber();
         handler.run();
-        List<MergedStep> steps = IntStream.range(first, knowledge.nextNumber()).mapToObj(knowledge::step)
-                .filter(MergedStep::hasEffect).toList();
+        List<MergedStep> steps = IntStream.range(first, knowledge.nextNumber()).mapToObj(knowledge::step).toList();
         boolean wasHealthy = !healthyNodes.isEmpty();
         Runnable reply = () -> simulator.after(0, () -> onReply(steps, wasHealthy ? healthyNodes : List.of()));
         if (!gate.hold(reply)) {
@@ -131,7 +145,12 @@ final class MergedClients {
     }
 
     /** A client that has its reply can read its writes from all nodes of a healthy cluster. */
-    private void onReply(List<MergedStep> steps, List<NodeProcess> nodes) {
+    private void onReply(List<MergedStep> request, List<NodeProcess> nodes) {
+        for (MergedStep step : request) {
+            step.repliedNanos = simulator.nanos();
+            step.isSynchronous = !nodes.isEmpty();
+        }
+        List<MergedStep> steps = request.stream().filter(MergedStep::hasEffect).toList();
         for (NodeProcess node : nodes) {
             steps.forEach(step -> knowledge.of(node).set(step.number));
             steps.forEach(step -> check(node, step.key, knowledge.of(node), "after the reply to #" + step.number));
@@ -232,9 +251,7 @@ final class MergedClients {
         MergedStep step =
                 new MergedStep(knowledge.nextNumber(), kind, key, type, node, simulator.nanos(), past, seen);
         knowledge.add(step, node);
-        Map<Object, BitSet> shownByRun = new HashMap<>();
-        running.get().forEach(other -> shownByRun.put(other, shown(other, key)));
-        modelOf(key).add(step, shownByRun);
+        modelOf(key).add(step);
         simulator.trace.detail("client", step::toString);
         return step;
     }
@@ -332,7 +349,6 @@ final class MergedClients {
         if (violation != null) {
             throw violation(violation + ", and the key shows " + shown + " " + occasion, node, key, known);
         }
-        modelOf(key).onShown(node, shown, known);
         return shown;
     }
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** The steps on one merged key, and their order as far as clients can tell it. */
 final class MergedHistory {
 
-    /** While all wall clocks are right, they order concurrent steps that are this far apart. */
-    private static final long CLOCK_ERROR_NANOS = SECOND;
+    /** Right wall clocks differ by up to 200 ms and drift, so they order the steps that are this far apart. */
+    private static final long CLOCK_ERROR_NANOS = SECOND / 4;
 
     private final List<MergedStep> steps = new ArrayList<>();
     private final boolean areClocksRight;
@@ -31,9 +31,14 @@ final class MergedHistory {
         steps.add(step);
     }
 
-    /** Whether one step comes before the other: its node knew it, or the clocks are right and it was made earlier. */
+    /**
+     * Whether one step comes before the other. Requests that do not overlap have their real order if the first one has
+     * waited for all nodes. Across a partition, only right clocks can tell that order.
+     */
     boolean isEarlier(MergedStep one, MergedStep other) {
-        return other.knew(one) || areClocksRight && one.nanos + CLOCK_ERROR_NANOS < other.nanos;
+        return other.knew(one)
+                || one.isSynchronous && one.precedes(other)
+                || areClocksRight && one.nanos + CLOCK_ERROR_NANOS < other.nanos;
     }
 
     List<MergedStep> steps() {

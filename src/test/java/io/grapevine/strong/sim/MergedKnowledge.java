@@ -48,6 +48,13 @@ final class MergedKnowledge {
         nodes.forEach(node -> of(node).set(0, history.size()));
     }
 
+    /** A node has crashed that was not replicating the times of its removals, or had no time to. */
+    void onRecordsLost(NodeProcess node) {
+        history.stream()
+                .filter(step -> step.run == node && !step.hasConverged())
+                .forEach(step -> step.isRecorded = false);
+    }
+
     /** The steps that none of the survivors surely knows may be lost in a crash. Returns whether there are any. */
     boolean onCrash(NodeProcess node, List<NodeProcess> survivors) {
         BitSet lost = ofAny(List.of(node));

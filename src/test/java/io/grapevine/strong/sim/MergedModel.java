@@ -3,8 +3,6 @@ package io.grapevine.strong.sim;
 import io.grapevine.strong.sim.MergedStep.Kind;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,40 +28,23 @@ final class MergedModel {
 
     private final MergedHistory history;
     private final MergedTtls ttls;
-    private final MergedWitnesses witnesses = new MergedWitnesses();
-    private final Predicate<Object> isRunning;
 
     /** The elements that no node showed when all had converged. */
     private final BitSet gone = new BitSet();
 
-    /** The steps whose nodes still ran when all had converged, and so have met all concurrent changes. */
-    private final BitSet survived = new BitSet();
-
-    /** The same for the steps of which any witness still ran. */
-    private final BitSet witnessed = new BitSet();
-
     /** The steps before this number have had their effects on each other. */
     private int decidedCount;
 
-    /** @param isRunning tells whether the {@linkplain MergedStep#run run of a node} still lasts */
-    MergedModel(boolean areClocksRight, Predicate<Object> isRunning) {
+    MergedModel(boolean areClocksRight) {
         this.history = new MergedHistory(areClocksRight);
         this.ttls = new MergedTtls(history);
-        this.isRunning = isRunning;
     }
 
     // ---- inputs
 
-    /** @param shownByRun what the nodes show just before the step */
-    void add(MergedStep step, Map<Object, BitSet> shownByRun) {
-        witnesses.add(step, shownByRun);
+    void add(MergedStep step) {
         history.add(step);
         ttls.onAdded(step);
-    }
-
-    /** A read of this run of a node has passed its check. */
-    void onShown(Object run, BitSet shown, BitSet known) {
-        witnesses.onShown(run, shown, known);
     }
 
     /** As {@link MergedTtls#allowExtraLife}. */
@@ -75,8 +56,6 @@ final class MergedModel {
     void onAllKnown(long nanos) {
         for (MergedStep step : history.select(step -> !step.hasConverged())) {
             step.convergedNanos = nanos;
-            survived.set(step.number, isRunning.test(step.run));
-            witnessed.set(step.number, witnesses.of(step).stream().anyMatch(isRunning));
         }
     }
 
@@ -137,20 +116,18 @@ final class MergedModel {
                 && (step.removes(write.number) ? holdsAgainstChanges(step, write) : endsUnseen(step, write)));
     }
 
-    /**
-     * The record of what has ended is kept in memory. So a step prevails over a concurrent change of the value only
-     * when that has reached a node that saw the value end, and not if all of those have restarted before.
-     */
+    /** A step prevails over a concurrent change of the value once the nodes have met, whichever have restarted. */
     private boolean holdsAgainstChanges(MergedStep step, MergedStep write) {
         boolean isRaced = history.any(change -> change != step && change.changesValue()
                 && change.covers(write.number) && !step.knew(change));
         // The removal of one element is part of the value, and expires with it where a shorter TTL was known.
-        return !isRaced || witnessed.get(step.number) && !(step.changesValue() && ttls.mayHaveExpiredApart(step));
+        return !isRaced || step.hasConverged() && !(step.changesValue() && ttls.mayHaveExpiredApart(step));
     }
 
     /** A DELETE also ends the earlier writes that reach its node only afterwards, unless clients went on using them. */
     private boolean endsUnseen(MergedStep removal, MergedStep write) {
-        return removal.kind == Kind.REMOVE && survived.get(removal.number) && history.isEarlier(write, removal)
+        return removal.kind == Kind.REMOVE && removal.hasConverged() && removal.isRecorded
+                && history.isEarlier(write, removal)
                 && !history.any(other -> other.seen.get(write.number) && !history.isEarlier(other, removal));
     }
 

@@ -39,6 +39,9 @@ final class MergedOperator {
     /** A node notices a cut after 1.5 s, or later if its probes are slow after an earlier fault. */
     private static final long SURELY_STALE_NANOS = 9 * SECOND;
 
+    /** While a member is absent, the peers of a node have the records of its removals after this time. */
+    private static final long RECORDS_SENT_NANOS = 500 * MILLI;
+
     /** The faults that a run concentrates on. */
     private enum Focus {
         NONE,
@@ -68,8 +71,7 @@ final class MergedOperator {
         restartsDuringCuts = focus == Focus.RESTART_DURING_CUT;
         movesClocks = movesOneClockAtATime || simulator.chance(0.25);
         // The deadlines of hash fields need a majority of right clocks.
-        clients = new MergedClients(simulator, knowledge, cluster::processes, !movesClocks,
-                !movesClocks || movesOneClockAtATime);
+        clients = new MergedClients(simulator, knowledge, !movesClocks, !movesClocks || movesOneClockAtATime);
         members = new ArrayList<>(cluster.voters());
         spare = cluster.machines.get(members.size());
         boolean haveDisks = simulator.chance(0.5);
@@ -93,7 +95,7 @@ final class MergedOperator {
         run(simulator, Focus.ONE_WRONG_CLOCK);
     }
 
-    /** As {@link #run}, but each fault cuts off a node that has clients, and another node restarts meanwhile. */
+    /** As {@link #run}, but each fault cuts off a node that has clients, and the others restart meanwhile. */
     static void runWithRestartsDuringCuts(Simulator simulator) {
         run(simulator, Focus.RESTART_DURING_CUT);
     }
@@ -172,11 +174,25 @@ final class MergedOperator {
         }
         writeWithout(away, restartsDuringCuts || simulator.chance(0.6), !movesClock);
         resetClocks();
+        if (simulator.chance(0.05)) {
+            keepBusy(away);
+        }
         if (simulator.nanos() - cutNanos > SURELY_STALE_NANOS) {
             checkStaleUntilCaughtUp(processOf(away));
         }
         run.faults.reconnect();
         write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
+    }
+
+    /** After a logout, the cut outlasts all that the nodes remember in a healthy cluster. */
+    private void keepBusy(Machine away) {
+        Machine busy = simulator.pick(members.stream().filter(machine -> machine != away).toList());
+        if (busy.isReady() && away.isReady()) {
+            note("keeps " + busy + " busy");
+            clients.retryLoginAndLogOut(processOf(away), processOf(busy));
+            clients.touchOtherKeys(processOf(busy));
+            simulator.run(125 * SECOND);
+        }
     }
 
     /** A node gets SIGTERM with writes that no peer has. The network heals before it gives up on its peers. */
@@ -232,7 +248,7 @@ final class MergedOperator {
         write(running(), simulator.duration(10 * MILLI, 3 * SECOND), simulator.random.nextInt(12));
     }
 
-    /** Clients write while one machine is away. In between, the other nodes may meet, and one may be restarted. */
+    /** Clients write while one machine is away. In between, the other nodes may meet, and restart in turn. */
     private void writeWithout(Machine away, boolean hasClients, boolean mayRestart) {
         List<Machine> others = members.stream().filter(machine -> machine != away).toList();
         long nanos = simulator.chance(0.7) ? simulator.random.nextLong(15 * SECOND, LONGEST_FAULT_NANOS)
@@ -243,12 +259,23 @@ final class MergedOperator {
                 knowledge.onEqual(processesOf(others));
                 processesOf(others).forEach(node -> clients.checkAllKeys(node, "while " + away + " is away"));
                 if (half == 0 && mayRestart && prefixes == null && (restartsDuringCuts || simulator.chance(0.25))) {
-                    Machine restarted = simulator.pick(others);
-                    end(restarted);
-                    start(restarted, processesOf(others));
-                    simulator.runUntil(restarted::isReady, 15 * SECOND);
+                    restartInTurn(others);
                 }
             }
+        }
+    }
+
+    /** Restarts each machine as soon as the previous one is ready. */
+    private void restartInTurn(List<Machine> machines) {
+        int first = simulator.random.nextInt(machines.size());
+        for (int i = 0; i < machines.size(); i++) {
+            Machine restarted = machines.get((first + i) % machines.size());
+            end(restarted);
+            start(restarted, processesOf(machines));
+            if (!simulator.runUntil(restarted::isReady, 15 * SECOND)) {
+                return;
+            }
+            simulator.run(2 * MILLI);
         }
     }
 
@@ -261,6 +288,11 @@ final class MergedOperator {
             if (simulator.chance(0.5)) {
                 node.writeSnapshot();
                 simulator.run(simulator.duration(MILLI, SECOND));
+            }
+            if (node.driver().<Boolean>call((core, now) -> core.roster().isAnyAbsent()) && simulator.chance(0.8)) {
+                simulator.run(RECORDS_SENT_NANOS);
+            } else {
+                knowledge.onRecordsLost(node);
             }
             run.faults.kill(node);
             clients.onCrash(node, running());

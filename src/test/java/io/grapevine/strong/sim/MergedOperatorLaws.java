@@ -34,7 +34,7 @@ final class MergedOperatorLaws {
     }
 
     @Test
-    void aValueStaysEndedWhileOneWitnessRuns() {
+    void aValueStaysEndedWhileTheOtherNodesRestartInTurn() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 6; seed++) {
             holds(seed, MergedOperator::runWithRestartsDuringCuts);
         }

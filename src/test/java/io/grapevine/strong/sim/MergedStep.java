@@ -62,6 +62,12 @@ final class MergedStep {
     long elementDeadlineNanos = NEVER;
     /** False if the step may have been lost with the only node that had it. */
     boolean isCertain = true;
+    /** False if its node crashed before it had to replicate the time of the step, by which unseen writes end. */
+    boolean isRecorded = true;
+    /** When its client got the reply. */
+    long repliedNanos = NEVER;
+    /** Whether the reply has waited for all nodes. */
+    boolean isSynchronous;
 
     MergedStep(int number, Kind kind, String key, ValueType type, Object run, long nanos, BitSet past, BitSet seen) {
         this.number = number;
@@ -93,6 +99,11 @@ final class MergedStep {
 
     boolean knew(MergedStep other) {
         return past.get(other.number);
+    }
+
+    /** Whether its client had the reply before the other request was sent. */
+    boolean precedes(MergedStep other) {
+        return repliedNanos < other.nanos;
     }
 
     /** Whether it is possible that neither node knew the step of the other. */
