@@ -148,6 +148,12 @@ spec:
           annotations:
             summary: "{{ $labels.instance }} receives messages at its gossip port that are not from a member ({{ $labels.reason }})"
             runbook_url: docs/RUNBOOK.md#grapevinestrangers
+        - alert: GrapevineRemovalsNearlyFull
+          expr: grapevine_removals_usage_ratio >= 0.75
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.instance }} is running out of room for the removals that an absent member has missed"
+            runbook_url: docs/RUNBOOK.md#grapevineremovalsnearlyfull
         - alert: GrapevineFenced
           expr: grapevine_events_total{kind="self-fenced"} > 0
           labels: { severity: critical }

@@ -11,6 +11,11 @@ public final class LongTable {
 
     private static final int LEAST_SLOTS = 4;
 
+    /** Receives rows, and must not change their table. */
+    public interface RowVisitor {
+        void visit(long key, long value);
+    }
+
     /** Key and value of each slot, side by side. */
     private long[] slots = new long[2 * LEAST_SLOTS];
     private int size;
@@ -58,6 +63,18 @@ public final class LongTable {
         set(free, 0, ABSENT);
         if (size < slotCount() / 8 && slotCount() > LEAST_SLOTS) {
             resize(slotCount() / 2);
+        }
+    }
+
+    /** Visits all rows, in an order in which they do not pile up in one part of another table that is still small. */
+    public void forEach(RowVisitor visitor) {
+        int mask = slotCount() - 1;
+        for (int i = 0; i <= mask; i++) {
+            // An odd stride visits all slots.
+            int slot = i * 0x9e3779b9 & mask;
+            if (valueAt(slot) != ABSENT) {
+                visitor.visit(keyAt(slot), valueAt(slot));
+            }
         }
     }
 

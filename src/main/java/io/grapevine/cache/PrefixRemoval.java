@@ -23,6 +23,8 @@ public final class PrefixRemoval extends Scan {
     private @Nullable KeyScan<Entry> scan;
     private long mergedCount;
     private boolean isScanned;
+    /** When the scan began, by the hybrid clock. */
+    private long timestamp;
 
     PrefixRemoval(ByteKeyCache cache, int database, byte[] prefix, KeyLeader.@Nullable Removal strong,
             long deadlineMillis) {
@@ -37,7 +39,7 @@ public final class PrefixRemoval extends Scan {
 
     private KeyScan<Entry> begin(Node node, Now now) {
         cache.checkDeadline(deadlineMillis, now);
-        node.writes().onPrefixRemoved(now, database, prefix);
+        timestamp = node.writes().onPrefixRemoved(now, database, prefix);
         return node.map().scans().byHash(database, prefix, 0);
     }
 
@@ -91,7 +93,7 @@ public final class PrefixRemoval extends Scan {
         }
         found.clear();
         if (isScanned) {
-            node.replication().writes().onPrefixEmptied(now);
+            node.replication().writes().onPrefixEmptied(now, database, prefix, timestamp);
         }
         return !isScanned || strong != null;
     }

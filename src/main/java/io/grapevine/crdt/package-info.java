@@ -76,8 +76,8 @@
  * {@code grapevine explain} shows write times in the future meanwhile.
  *
  * <p>A removal cancels all earlier writes to the key, including those that reach the removing node only later. For
- * this, a node remembers the latest keys and prefixes that its clients have removed or touched ({@code LateWrites}),
- * and the latest elements removed from each key ({@code RemovedElements}). A conditional removal cancels only the
+ * this, a node records the keys, prefixes and elements that its clients have removed ({@code replication.Removals}),
+ * and replicates those records while a member is absent. A conditional removal cancels only the
  * writes that its node has seen. Removing or touching a key or element that does not exist waits for the other nodes
  * like any write, so that it cannot cancel the client's next write.
  *
@@ -88,9 +88,8 @@
  * <i>create</i> a key without knowing of each other, the values merge too, but each part keeps the TTL that it was
  * given. The key shows the longest TTL that no later touch overrides, and the next write applies it to all parts.
  *
- * <p>A removed value becomes a tombstone for up to a minute. After that, {@code node.EndedValues} remembers it, without
- * a time limit if an unreachable member may have it. Those records may take a fifth of {@code cache.maxBytes}. Beyond
- * that, the node forgets the older half. Snapshots do not include them.
+ * <p>A removed value becomes a tombstone for up to a minute. After that, its record in {@code Removals} ends late
+ * changes to it.
  *
  * <h2>Expiry</h2>
  * An entry is replicated with its remaining time. Expiry is local until the other nodes confirm it, because a node may
@@ -111,7 +110,7 @@
  * <p>A node also records the key and the last touch of its latest lapsed dots ({@code LapseRecords}). While it has that
  * record, a write or removal of the key ends the renewed entry too, and a member that has merely missed a
  * <i>shorter</i> TTL cannot bring the entry back. A removal by prefix, and that of an expired hash field, end a renewed
- * entry when it arrives, provided that their node has not restarted. A restarted or joining node learns which dots have
+ * entry when it arrives. A restarted or joining node learns which dots have
  * lapsed and their last touches, but not their keys, so its writes and removals end a renewed entry only by their
  * timestamps.
  *

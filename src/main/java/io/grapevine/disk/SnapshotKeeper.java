@@ -193,7 +193,9 @@ final class SnapshotKeeper {
 
     private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
-        boolean isCurrent = generations.hasPublished() && driver.map().digest() == writtenDigest && section.version() == saved.strongVersion();
+        boolean isCurrent = generations.hasPublished()
+                && driver.<Long>call((node, now) -> SnapshotWriter.digestOf(node)) == writtenDigest
+                && section.version() == saved.strongVersion();
         if (isCurrent && !isRequested && !shouldResize(measureRoom())) {
             counters.onCurrent(begunNanos);
             return;

@@ -126,7 +126,13 @@ final class SnapshotLoader {
 
     private void merge(SnapshotMerge restoration, Touches touches) {
         for (List<TouchedEntry> slice : Lists.partition(touches.entries(), ENTRIES_PER_SLICE)) {
-            driver.run((node, now) -> slice.forEach(entry -> restoration.mergeTouch(now, entry.dot(), entry.touch(), entry.leftNanos())));
+            driver.run((node, now) -> slice.forEach(entry -> {
+                if (entry.isRemoval()) {
+                    node.retainedRemovals().merge(entry.removalId(), entry.removalStamp());
+                } else {
+                    restoration.mergeTouch(now, entry.dot(), entry.touch(), entry.leftNanos());
+                }
+            }));
         }
     }
 

@@ -12,12 +12,15 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Node;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.Entries;
 import io.grapevine.protocol.SnapshotBlock.Head;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
+import io.grapevine.replication.RetainedRemovals.Cursor;
+import io.grapevine.replication.RetainedRemovals.Slice;
 import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
@@ -52,7 +55,7 @@ final class SnapshotWriter {
     /**
      * Describes a written file.
      *
-     * @param digest the map's digest when writing began
+     * @param digest the {@link #digestOf} the node when writing began
      * @param lacksStrongKeys whether there are strong keys, and the file leaves them out
      */
     record Totals(long bytes, long entries, long digest, boolean hasStrongKeys, boolean lacksStrongKeys) {}
@@ -108,7 +111,7 @@ final class SnapshotWriter {
     /** Returns null if it was given up, or the scan was aborted. */
     private @Nullable Totals write(Destination destination, SnapshotSection.Scan strongScan, boolean omitsStrongKeys, Mark mark,
             BooleanSupplier givenUp) throws IOException {
-        Beginning beginning = driver.call((node, now) -> begin(node.map(), now));
+        Beginning beginning = driver.call((node, now) -> begin(node, now));
         FullStateScan everything = beginning.everything;
         try (SnapshotFileWriter out = destination.open()) {
             out.write(beginning.head);
@@ -135,6 +138,9 @@ final class SnapshotWriter {
             writeTouches(out, beginning.now);
             writeExpiredTouches(out);
             writeSharedMark(out);
+            if (mark == Mark.NONE) {
+                writeRemovals(out);
+            }
             if (mark == Mark.COMPLETE) {
                 out.write(Touches.COMPLETE_MARK);
             }
@@ -147,9 +153,15 @@ final class SnapshotWriter {
         }
     }
 
-    private Beginning begin(OrMap map, Now now) {
+    /** Changes with the entries and the retained removals. The caller holds the node's lock. */
+    static long digestOf(Node node) {
+        return node.map().digest() + node.retainedRemovals().version();
+    }
+
+    private Beginning begin(Node node, Now now) {
+        OrMap map = node.map();
         Head head = new Head(cluster, Math.max(0, now.wallMillis()), map.counts().entries(), map.counts().liveBytes());
-        return new Beginning(now, map.scans().everything(), head, map.digest());
+        return new Beginning(now, map.scans().everything(), head, digestOf(node));
     }
 
     private List<Entry> slice(FullStateScan everything) {
@@ -177,6 +189,25 @@ final class SnapshotWriter {
         for (List<ExpiredTouch> slice : Lists.partition(all, ENTRIES_PER_SLICE)) {
             out.write(new Touches(driver.call((node, now) -> slice.stream().map(one -> new TouchedEntry(one.dot(), one.touch(), 0)).toList())));
         }
+    }
+
+    private void writeRemovals(SnapshotFileWriter out) throws IOException {
+        Slice slice = readRemovals(driver.call((node, now) -> node.retainedRemovals().start()));
+        for (; slice != null; slice = readRemovals(slice.next())) {
+            List<TouchedEntry> records = new ArrayList<>();
+            for (int i = 0; i < slice.records().limit(); i += 2) {
+                records.add(TouchedEntry.ofRemoval(slice.records().get(i), slice.records().get(i + 1)));
+            }
+            if (!records.isEmpty()) {
+                out.write(new Touches(records));
+            }
+        }
+    }
+
+    /** Returns null after the last slice. */
+    private @Nullable Slice readRemovals(Cursor cursor) {
+        return driver.call((node, now) ->
+                node.retainedRemovals().hasRead(cursor, 0) ? null : node.retainedRemovals().read(cursor));
     }
 
     private void writeSharedMark(SnapshotFileWriter out) throws IOException {

@@ -136,10 +136,12 @@ public final class ClientWrites {
         }
     }
 
-    /** The same for the removal of a prefix. */
-    public void onPrefixRemoved(Now now, int database, byte[] prefix) {
+    /** The same for the removal of a prefix. Returns its timestamp. */
+    public long onPrefixRemoved(Now now, int database, byte[] prefix) {
         checkAccepted(EntryKind.PLAIN);
-        replication.writes().onPrefixRemoved(database, prefix, map.hlc().tick(now));
+        long timestamp = map.hlc().tick(now);
+        replication.writes().onPrefixRemoved(database, prefix, timestamp);
+        return timestamp;
     }
 
     /** The same for a new ttl. */

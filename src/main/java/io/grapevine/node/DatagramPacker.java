@@ -16,6 +16,7 @@ import io.grapevine.protocol.MembershipMessage.Ping;
 import io.grapevine.protocol.MembershipMessage.Updates;
 import io.grapevine.protocol.MessageKind;
 import io.grapevine.protocol.NodeMessage;
+import io.grapevine.protocol.RemovalsMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.MemberQueries;
@@ -44,12 +45,13 @@ final class DatagramPacker {
     private final Replication replication;
     private final ClusterClock clock;
     private final RosterKeeper roster;
+    private final RemovalTransfers transfers;
     private final ArrayDeque<AddressedMessage<NodeMessage>> replies = new ArrayDeque<>();
     private final NodeCounters counters;
     private @Nullable AddressedMessage<? extends NodeMessage> postponed;
 
     DatagramPacker(EnvelopeCodec codec, int maxDatagramBytes, OrMap map, Membership membership, Replication replication,
-            ClusterClock clock, RosterKeeper roster, NodeCounters counters) {
+            ClusterClock clock, RosterKeeper roster, RemovalTransfers transfers, NodeCounters counters) {
         this.codec = codec;
         this.maxDatagramBytes = maxDatagramBytes;
         this.map = map;
@@ -57,6 +59,7 @@ final class DatagramPacker {
         this.replication = replication;
         this.clock = clock;
         this.roster = roster;
+        this.transfers = transfers;
         this.counters = counters;
     }
 
@@ -143,6 +146,10 @@ final class DatagramPacker {
             }
             if (probe && (hasReport || add(builder, roster.report()))) {
                 add(builder, replication.gossip().message(now, membership.peerAt(first.to())));
+            }
+            // A starting node waits for a roster, so it gets this notice before it can turn ready.
+            if ((probe || hasReport) && !open && transfers.isCopyPending(first.to())) {
+                add(builder, new RemovalsMessage(RemovalsMessage.Type.PENDING));
             }
             if (ofMembership && !open) {
                 List<MemberRecord> news = membership.updates(builder.remainingBytes());

@@ -11,17 +11,19 @@ import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.ValueOrder;
 import io.grapevine.crdt.Version;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.replication.Removals;
+import io.grapevine.replication.Removals.Kind;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.types.TypedValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of values that have ended, by which {@link LateChanges} recognizes late changes to them. While a key
- * has a value, the rank of that value is enough. So a key needs a row only when it loses its value, or while a member
- * is absent.
+ * Writes and reads the {@link Removals} of values and elements, by which {@link LateChanges} recognizes late changes to
+ * them. While a key has a value, the rank of that value is enough. So a key needs a record only when it loses its
+ * value, or while a member is absent.
  *
  * <p>For each key, the record has the timestamp up to which its values have ended. Removing a collection ends only the
  * elements that its node knew, so the record also has the version vectors of removed values.
@@ -37,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EndedValues {
 
-    /** Values that no client has removed get a quarter as much memory, and cannot displace those that one has. */
-    private static final int SUPERSEDED_SHARE = 4;
     /** Stands for the first write of each writer that a run has in a value. */
     private static final long WHOLE_RUN = 0;
+    /** Takes the place of a writer's first write in the ids of elements. */
+    private static final long ELEMENT = -1;
 
     /** Past it, the oldest touch is forgotten, and a late change keeps the TTL that its node knew. */
     private static final int MAX_TOUCHES = 1_024;
@@ -48,25 +50,18 @@ public final class EndedValues {
     /** The touch of a removed collection, which still applies to the elements that outlive the removal. */
     record Touch(ValueId value, long timestamp, long deadlineNanos) {}
 
-    final RemovedElements elements;
     private final Map<Long, Touch> touches = new LruMap<>(MAX_TOUCHES);
     private final OrMap map;
-    private final BooleanSupplier isAnyMemberAbsent;
-    private final RemovalRecords removed;
-    private final RemovalRecords superseded;
+    private final Removals removals;
     /**
      * A lost member may know what began up to this timestamp. At first it is the start of this node, which may find old
      * values in a snapshot or at a peer.
      */
     private long lostTimestamp;
 
-    /** @param maxBytes {@code cache.maxBytes} */
-    EndedValues(OrMap map, BooleanSupplier isAnyMemberAbsent, long maxBytes, Now now) {
+    EndedValues(OrMap map, Removals removals, Now now) {
         this.map = map;
-        this.isAnyMemberAbsent = isAnyMemberAbsent;
-        elements = new RemovedElements(maxBytes);
-        removed = new RemovalRecords(maxBytes, now);
-        superseded = new RemovalRecords(maxBytes / SUPERSEDED_SHARE, now);
+        this.removals = removals;
         lostTimestamp = map.hlc().at(now);
     }
 
@@ -76,7 +71,7 @@ public final class EndedValues {
                 && cause != RemovalCause.REMOVED
                 && entry.kind() == EntryKind.PLAIN
                 && successor.kind() == EntryKind.PLAIN;
-        if (isPlainOverwrite && !isAnyMemberAbsent.getAsBoolean() || entry.isStrong() || entry.isLocal()) {
+        if (isPlainOverwrite && !removals.isRetaining() || entry.isStrong() || entry.isLocal()) {
             return;
         }
         boolean isRemoved = cause == RemovalCause.REMOVED
@@ -127,16 +122,36 @@ public final class EndedValues {
     void onRemoved(Entry entry) {
         ValueId id = map.values().idOf(entry);
         boolean endsValue = !entry.isEmptied() && !TypedCopies.typeOf(entry).isCollection();
-        removed.put(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstBegan() <= lostTimestamp);
+        remove(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstBegan());
         addWrites(entry);
     }
 
+    /** A client has removed the key at this timestamp, perhaps without knowing the value of this later version. */
+    void onRemovedUnseen(VersionedEntry version, long timestamp) {
+        ValueId id = map.values().idOf(version);
+        long keyHash = map.keyHash(version);
+        if (id.isExclusive() && id.began() < timestamp) {
+            remove(keyHash, id.began(), id.began());
+        } else if (!id.isExclusive() && id.firstBegan() < timestamp) {
+            // Its beginning may be backdated, so only the writes tell what came before the removal.
+            TypedCopies.visitWriters(version, (since, run, last) -> {
+                if (since < timestamp) {
+                    remove(ContentHash.of(keyHash, since, run), Math.min(last, timestamp - 1), since);
+                }
+            });
+        }
+    }
+
+    private void remove(long id, long until, long began) {
+        removals.putValue(Kind.VALUE, id, until, began <= lostTimestamp);
+    }
+
     private void supersede(Entry entry, long until) {
-        superseded.put(entry.keyHash(), until, mayBeHeldByAbsent(entry));
+        removals.putValue(Kind.SUPERSEDED, entry.keyHash(), until, mayBeHeldByAbsent(entry));
     }
 
     private boolean mayBeHeldByAbsent(Entry entry) {
-        return isAnyMemberAbsent.getAsBoolean() && map.values().idOf(entry).firstBegan() <= lostTimestamp;
+        return removals.isRetaining() && map.values().idOf(entry).firstBegan() <= lostTimestamp;
     }
 
     private boolean isLaterValue(Entry successor, Entry entry) {
@@ -150,40 +165,71 @@ public final class EndedValues {
     void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp) {
         // The version vector of a collection is gone, but it had all that its last writer has added.
         boolean isCollection = TypedCopies.typeOf(typeLetter).isCollection();
-        removed.put(
-                isCollection ? ContentHash.of(keyHash, WHOLE_RUN, writer.low()) : keyHash,
-                timestamp,
-                timestamp <= lostTimestamp);
+        remove(isCollection ? ContentHash.of(keyHash, WHOLE_RUN, writer.low()) : keyHash, timestamp, timestamp);
     }
 
     /** Notes that all writes of a version were removed. */
     void addWrites(Entry version) {
         TypedCopies.visitWriters(
-                version,
-                (since, run, last) ->
-                        removed.put(ContentHash.of(version.keyHash(), since, run), last, since <= lostTimestamp));
+                version, (since, run, last) -> remove(ContentHash.of(version.keyHash(), since, run), last, since));
     }
 
     /** This node has lost a member, or has disconnected from all. That may have happened some seconds ago. */
     void onMemberLost(Now now) {
         lostTimestamp = map.hlc().at(now);
-        removed.retainRecent();
-        superseded.retainRecent();
     }
 
-    /** Forgets the rows that are old enough. */
-    void onWakeup(Now now) {
-        removed.forget(now, false);
-        superseded.forget(now, !isAnyMemberAbsent.getAsBoolean());
+    /** A client has removed these elements of a hash, set or sorted set, whether this node had them or not. */
+    void onElementsRemoved(long keyHash, TypedValue.Type type, List<byte[]> names, long timestamp) {
+        long collection = collectionId(keyHash, TypedCopies.letter(type));
+        for (byte[] name : names) {
+            removals.putRequest(Kind.ELEMENT, elementId(collection, name), timestamp);
+        }
+        removals.putRequest(Kind.ELEMENT, collection, timestamp);
+    }
+
+    /** Names the record of the latest removal of any element. */
+    private static long collectionId(long keyHash, int typeLetter) {
+        return ContentHash.of(keyHash, ELEMENT, typeLetter);
+    }
+
+    private long elementId(long collection, byte[] name) {
+        return ContentHash.of(collection, ELEMENT, map.blockHash(name));
+    }
+
+    /** Whether clients have removed any elements from the key of a version. */
+    boolean hasRemovedElements(VersionedEntry version) {
+        return version.kind() == EntryKind.TYPED
+                && removals.mayHave(Kind.ELEMENT)
+                && removals.get(Kind.ELEMENT, collectionId(map.keyHash(version), version.typeLetter())) > 0;
+    }
+
+    /**
+     * The names of the elements that were removed after they had been written.
+     *
+     * @param checked a version whose elements need no check; null if there is none
+     */
+    List<byte[]> removedElements(long keyHash, TypedValue value, @Nullable TypedValue checked) {
+        long collection = collectionId(keyHash, TypedCopies.letter(value.type()));
+        long latest = removals.get(Kind.ELEMENT, collection);
+        List<byte[]> names = new ArrayList<>();
+        if (latest > 0) {
+            value.visitWrittenSince(checked, (name, written) -> {
+                if (written < latest && written < removals.get(Kind.ELEMENT, elementId(collection, name))) {
+                    names.add(name);
+                }
+            });
+        }
+        return names;
     }
 
     boolean isEmpty() {
-        return removed.isEmpty() && superseded.isEmpty();
+        return !removals.mayHave(Kind.VALUE) && !removals.mayHave(Kind.SUPERSEDED);
     }
 
     /** The timestamp up to which the values that began under a key have ended; 0 if none is known to have. */
     public long endedUntil(long keyHash) {
-        return Math.max(removed.get(keyHash), superseded.get(keyHash));
+        return Math.max(removals.get(Kind.VALUE, keyHash), removals.get(Kind.SUPERSEDED, keyHash));
     }
 
     /** Whether a row may apply to a version that clients would see. Quick, and false for most. */
@@ -240,7 +286,7 @@ public final class EndedValues {
 
     /** The timestamp up to which the writes of one writer to a key were removed; 0 if none is known to be. */
     private long removedUntil(long keyHash, long since, long run) {
-        long ofRun = removed.get(ContentHash.of(keyHash, WHOLE_RUN, run));
-        return Math.max(removed.get(ContentHash.of(keyHash, since, run)), ofRun >= since ? ofRun : 0);
+        long ofRun = removals.get(Kind.VALUE, ContentHash.of(keyHash, WHOLE_RUN, run));
+        return Math.max(removals.get(Kind.VALUE, ContentHash.of(keyHash, since, run)), ofRun >= since ? ofRun : 0);
     }
 }

@@ -8,8 +8,11 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Version;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.OutgoingWrites;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.HashValue;
+import io.grapevine.types.SetValue;
+import io.grapevine.types.SortedSetValue;
 import io.grapevine.types.StreamValue;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps ended values and removed elements from coming back (docs/CONCEPTS.md, "Concurrent requests").
@@ -37,6 +41,8 @@ final class LateChanges {
     private final OutgoingWrites outgoing;
     /** The keys of versions that have ended in the current input, and may have hidden elements of their siblings. */
     private final ArrayDeque<Key> uncovered = new ArrayDeque<>();
+    /** The versions that the key had before the current merge; null unless clients have removed elements from it. */
+    private @Nullable List<Entry> beforeArrival;
 
     LateChanges(OrMap map, EndedValues ended, TypedWrites writes, OutgoingWrites outgoing) {
         this.map = map;
@@ -48,6 +54,9 @@ final class LateChanges {
     /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
         outgoing.removeExpiredUnderPrefix(now, arriving);
+        applyUnseenRemoval(arriving);
+        beforeArrival =
+                ended.hasRemovedElements(arriving) ? map.siblings(map.keyAt(arriving.address()), now.nanos()) : null;
         if (!ended.mayConcern(arriving)) {
             return;
         }
@@ -90,8 +99,14 @@ final class LateChanges {
             }
         }
         List<Entry> versions = map.copies(arrived, now.nanos());
-        if (ended.elements.hasAny(arrived.keyHash()) || mayUndoRemoval(versions)) {
-            correct(now, map.keyAt(arrived.address()));
+        List<Entry> before = beforeArrival;
+        beforeArrival = null;
+        if (before != null || mayUndoRemoval(versions)) {
+            // Only the elements that have just arrived are looked up, because a collection may be large.
+            List<Entry> checked = before == null
+                    ? List.of()
+                    : before.stream().filter(arrived::isSameType).toList();
+            correct(now, map.keyAt(arrived.address()), TypedCopies.mergeIfReadable(checked));
         }
     }
 
@@ -112,8 +127,22 @@ final class LateChanges {
                 for (List<Entry> ofValue : writes.names().byValue(present)) {
                     hide(now, key, ofValue, TypedCopies.leftNanos(ofValue, now.nanos()));
                 }
-                correct(now, key);
+                correct(now, key, null);
             }
+        }
+    }
+
+    /**
+     * A removal of the key ends the earlier content of a value that its node did not have, for example because it had
+     * expired there. A version without any later change needs no record, because it is cancelled as a whole.
+     */
+    private void applyUnseenRemoval(VersionedEntry arriving) {
+        if (arriving.kind() != EntryKind.TYPED || arriving.isEmptied()) {
+            return;
+        }
+        long removed = outgoing.removedAfter(arriving, 0);
+        if (removed > 0 && removed <= arriving.timestamp()) {
+            ended.onRemovedUnseen(arriving, removed);
         }
     }
 
@@ -154,8 +183,12 @@ final class LateChanges {
                                 > 1);
     }
 
-    /** Corrects each value of a key alone, so that it keeps its own TTL. */
-    private void correct(Now now, Key key) {
+    /**
+     * Corrects each value of a key alone, so that it keeps its own TTL.
+     *
+     * @param checked as for {@link EndedValues#removedElements}
+     */
+    private void correct(Now now, Key key, @Nullable TypedValue checked) {
         List<Entry> versions = map.siblings(key, now.nanos());
         TypedValue whole = map.isStrong(key) ? null : TypedCopies.mergeIfReadable(versions);
         if (whole == null) {
@@ -170,7 +203,8 @@ final class LateChanges {
                 continue;
             }
             Supplier<Write> write = Suppliers.memoize(() -> writes.begin(now, key, ofValue, value));
-            TypedValue rest = withoutRemoved(key, value, versions, whole, write);
+            TypedValue rest =
+                    withoutRemoved(ended.removedElements(key.hash(), value, checked), value, versions, whole, write);
             // The trace of a change, such as the trim of a stream, would keep the key alive or pass its TTL on.
             boolean isTrimmed = rest instanceof StreamValue stream
                     && stream.length() == 0
@@ -184,14 +218,25 @@ final class LateChanges {
     }
 
     /** A value without the elements, amounts and lifetimes of fields that this node or another version has ended. */
-    private TypedValue withoutRemoved(
-            Key key, TypedValue value, List<Entry> versions, TypedValue whole, Supplier<Write> write) {
-        TypedValue rest =
-                ended.elements.hasAny(key.hash()) ? ended.elements.without(key.hash(), value, write.get()) : value;
+    private static TypedValue withoutRemoved(
+            List<byte[]> elements, TypedValue value, List<Entry> versions, TypedValue whole, Supplier<Write> write) {
+        TypedValue rest = value;
+        for (byte[] element : elements) {
+            rest = without(rest, write.get(), element);
+        }
         for (Entry version : versions) {
             rest = rest.withoutAmountsRemovedBy(TypedCopies.merge(List.of(version)), write);
         }
         // A hash that began after all fields had expired has their deadlines and removals, and may end first.
         return value != whole && rest instanceof HashValue hash ? hash.limitedBy((HashValue) whole, write) : rest;
+    }
+
+    private static TypedValue without(TypedValue value, Write write, byte[] element) {
+        if (value instanceof HashValue hash) {
+            return hash.remove(write, element);
+        } else if (value instanceof SetValue set) {
+            return set.remove(write, element);
+        }
+        return value instanceof SortedSetValue sorted ? sorted.remove(write, element) : value;
     }
 }

@@ -23,6 +23,7 @@ public final class Lifecycle {
     private final Membership membership;
     private final Replication replication;
     private final RosterKeeper roster;
+    private final RemovalTransfers transfers;
     private final StartQuorum quorum;
     private final ColdStart coldStart = new ColdStart();
     private long lastRunNanos;
@@ -41,6 +42,7 @@ public final class Lifecycle {
         this.membership = parts.membership;
         this.replication = parts.replication;
         this.roster = parts.roster;
+        this.transfers = parts.transfers;
         this.quorum = quorum;
         this.lastRunNanos = now.nanos();
     }
@@ -202,6 +204,9 @@ public final class Lifecycle {
         }
         if (!roster.tryJoin(now)) {
             return new Readiness(false, "starting: waiting for the roster of the other nodes");
+        }
+        if (!transfers.tryFinishStart(now)) {
+            return new Readiness(false, "starting: copying the removals that an absent member has missed");
         }
         quorum.onReady();
         return new Readiness(true, replication.readiness().readyReason());

@@ -16,6 +16,7 @@ import io.grapevine.protocol.MembershipMessage.Ack;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.PathMessage;
+import io.grapevine.protocol.RemovalsMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Pull;
@@ -41,6 +42,7 @@ final class MessageRouter {
     private final ClusterClock clock;
     private final RosterKeeper roster;
     private final FreshnessLease lease;
+    private final RemovalTransfers transfers;
     private final Seams seams;
     private final ReleaseCheck releases;
     private final NodeStreams streams;
@@ -60,6 +62,7 @@ final class MessageRouter {
         this.clock = parts.clock;
         this.roster = parts.roster;
         this.lease = parts.lease;
+        this.transfers = parts.transfers;
         this.seams = parts.seams;
         this.releases = parts.releases;
         this.streams = parts.streams;
@@ -108,6 +111,8 @@ final class MessageRouter {
         for (NodeMessage message : envelope.messages()) {
             if (message instanceof RosterMessage ofRoster && !own) {
                 apply(message, () -> onRoster(now, envelope.sender(), ofRoster));
+            } else if (message instanceof RemovalsMessage) {
+                transfers.onPending(now, envelope.sender());
             }
         }
         for (NodeMessage message : envelope.messages()) {
@@ -203,6 +208,8 @@ final class MessageRouter {
                 } else if (message instanceof RosterMessage ofRoster) {
                     onRoster(now, envelope.sender(), ofRoster);
                     streams.close(stream);
+                } else if (message instanceof RemovalsMessage ofRemovals) {
+                    transfers.onFrame(now, stream, envelope.sender(), ofRemovals);
                 } else if (message instanceof PathMessage ofPath && ofPath.type() == PathMessage.Type.TUNNEL) {
                     tunnels.onAccepted(stream);
                 } else if (message instanceof ReplicationMessage ofReplication) {

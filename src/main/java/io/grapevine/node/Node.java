@@ -22,6 +22,7 @@ import io.grapevine.replication.EvictionMode;
 import io.grapevine.replication.PeerRecord;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.ReplicationEvent;
+import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterKeeper;
 import io.grapevine.roster.RosterView;
@@ -68,6 +69,7 @@ public final class Node {
     private final MemoryGuard memory;
     private final TypedWrites typedWrites;
     private final TypedUpkeep upkeep;
+    private final RemovalRetention retention;
     private final MessageRouter router;
     private int unresolvedSeedCount;
 
@@ -103,6 +105,7 @@ public final class Node {
         memory = parts.memoryGuard;
         typedWrites = new TypedWrites(parts, writes);
         upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
+        retention = new RemovalRetention(parts, now);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {
             replication.connect(now);
@@ -173,6 +176,11 @@ public final class Node {
 
     public Replication replication() {
         return replication;
+    }
+
+    /** The removals that this node keeps for absent members. */
+    public RetainedRemovals retainedRemovals() {
+        return replication.writes().removals().retained();
     }
 
     /** Who counts for a majority, and who may hold data while it is away. */
@@ -250,14 +258,16 @@ public final class Node {
 
     /** The stream is connected, or has sent what was queued: there is room for more. */
     public void onStreamWritable(Now now, long stream) {
-        if (!streams.onWritable(stream) && !seedProbes.onWritable(stream) && !parts.tunnels.onWritable(now, stream)) {
+        if (!streams.onWritable(stream) && !seedProbes.onWritable(stream) && !parts.tunnels.onWritable(now, stream)
+                && !parts.transfers.onWritable(stream)) {
             replication.streams().onWritable(now, stream);
         }
         afterInput(now);
     }
 
     public void onStreamClosed(Now now, long stream) {
-        if (!streams.onClosed(stream) && !seedProbes.onClosed(now, stream) && !parts.tunnels.onClosed(stream)) {
+        if (!streams.onClosed(stream) && !seedProbes.onClosed(now, stream) && !parts.tunnels.onClosed(stream)
+                && !parts.transfers.onClosed(now, stream)) {
             replication.streams().onClosed(now, stream);
         }
         afterInput(now);
@@ -427,7 +437,7 @@ public final class Node {
             peers.forEach(peer -> roster.onPeerGone(now, peer));
             replication.disconnect(now);
             staleness.onMembersChanged();
-            upkeep.onMemberLost(now);
+            retention.onMemberLost(now);
             afterInput(now);
         }
     }
@@ -437,6 +447,7 @@ public final class Node {
      */
     public void drain(Now now) {
         lifecycle.onLeaving();
+        retention.onStopping(now);
         membership.findDeadMembers(now);
         replication.drain(now);
         if (membership.peers().isEmpty() && !isDrained(now)) {
@@ -455,7 +466,7 @@ public final class Node {
 
     /** Hands over this node's entries and then its vote. To be called until it is true, and before {@link #leave}. */
     public boolean tryHandOver(Now now) {
-        boolean isDone = isDrained(now) && roster.tryStop(now);
+        boolean isDone = isDrained(now) && parts.transfers.isHandedOver() && roster.tryStop(now);
         afterInput(now);
         return isDone;
     }
@@ -527,6 +538,8 @@ public final class Node {
         }
         roster.advance(now);
         sendRosterMessages();
+        retention.afterInput(now);
+        parts.transfers.afterInput(now);
         for (SyncRequest sync = membership.pollSync(); sync != null; sync = membership.pollSync()) {
             streams.exchangeMembers(sync.address());
         }
@@ -558,11 +571,12 @@ public final class Node {
             if (gone != null) {
                 roster.onPeerGone(now, gone);
             }
-            upkeep.onMemberLost(now);
+            retention.onMemberLost(now);
         } else {
             replication.onPeer(now, new PeerRecord(origin, peer.name(), peer.gossip(), peer.ready()));
             roster.onPeer(now, peer);
         }
+        parts.transfers.onMembersChanged();
         staleness.onMembersChanged();
     }
 

@@ -32,6 +32,7 @@ final class NodeParts {
     final RosterKeeper roster;
     final FreshnessLease lease;
     final EndedValues endedValues;
+    final RemovalTransfers transfers;
     final Seams seams;
     final ReleaseCheck releases;
     final MemoryGuard memoryGuard;
@@ -66,7 +67,8 @@ final class NodeParts {
         ReplicationSettings replicationSettings = new ReplicationSettings(settings.gossipIntervalNanos(), settings.fanout(), settings.joinTimeoutNanos(),
                 payloadBytes, settings.maxBytes(), settings.eviction());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
-        endedValues = new EndedValues(map, replication.expiry()::isAnyAbsent, settings.maxBytes(), now);
+        endedValues = new EndedValues(map, replication.writes().removals(), now);
+        transfers = new RemovalTransfers(replication.writes().removals(), membership, streams);
         seams = new Seams(new WriteTarget(map, replication, endedValues) {});
         memoryGuard = new MemoryGuard(map, seams, replication.expiry()::absentNames, settings.maxBytes(),
                 settings.eviction());
@@ -84,7 +86,7 @@ final class NodeParts {
             return member != null && member.can(MemberTraits.STABLE_PATCHES);
         });
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
-                roster, counters);
+                roster, transfers, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
         replication.replies().setPermit(lease);
         replication.writes().setReadsKeyDeaths(peer -> {

@@ -65,16 +65,11 @@ final class TypedUpkeep implements CopyObserver {
         expiredFields.onLastGone(copy);
     }
 
-    void onMemberLost(Now now) {
-        endedValues.onMemberLost(now);
-    }
-
     void afterInput(Now now) {
         lateChanges.afterInput(now);
     }
 
     void onWakeup(Now now) {
-        endedValues.onWakeup(now);
         expiredFields.onWakeup(now);
     }
 

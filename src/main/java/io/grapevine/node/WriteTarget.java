@@ -97,7 +97,7 @@ public abstract class WriteTarget {
             long timestamp = map.hlc().tick(now);
             whenReleased(
                     now, elements.stream().mapToLong(element -> element.length).sum(), later -> {
-                        endedValues.elements.add(key.hash(), type, elements, timestamp);
+                        endedValues.onElementsRemoved(key.hash(), type, elements, timestamp);
                         replication.writes().shareClock(later);
                     });
         }

@@ -60,10 +60,12 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long GENERATED_NAME = 1L << 47;
     /** The member grants freshness leases. */
     public static final long LEASES = 1L << 48;
+    /** The member reads a {@link RemovalsMessage}. */
+    public static final long REMOVALS = 1L << 49;
     /** The member reads stable patches of values with many writers. */
     public static final long STABLE_PATCHES = 1L << 51;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES | STABLE_PATCHES;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES | REMOVALS | STABLE_PATCHES;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -78,6 +78,7 @@ final class MessageCodec {
             case ROSTER -> ((RosterMessage) message).write(out);
             case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
             case LEASE_REPLY -> ((LeaseMessage.Reply) message).write(out);
+            case REMOVALS -> ((RemovalsMessage) message).write(out);
             case PATH -> ((PathMessage) message).write(out);
         }
     }
@@ -125,6 +126,7 @@ final class MessageCodec {
             case ROSTER -> RosterMessage.read(in);
             case LEASE_REQUEST -> LeaseMessage.Request.read(in);
             case LEASE_REPLY -> LeaseMessage.Reply.read(in);
+            case REMOVALS -> RemovalsMessage.read(in);
             case PATH -> PathMessage.read(in);
         };
     }

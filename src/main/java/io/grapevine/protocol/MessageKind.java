@@ -45,6 +45,7 @@ public enum MessageKind {
     ROSTER(66, RosterMessage.class),
     LEASE_REQUEST(67, LeaseMessage.Request.class),
     LEASE_REPLY(68, LeaseMessage.Reply.class),
+    REMOVALS(70, RemovalsMessage.class),
     PATH(80, PathMessage.class);
 
     /**

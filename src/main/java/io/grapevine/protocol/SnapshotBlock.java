@@ -1,5 +1,6 @@
 package io.grapevine.protocol;
 
+import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Dots;
@@ -28,6 +29,8 @@ import java.util.List;
  *   <li>Touches are those of the entries in the file, which are written without them, and, with no time left, those of lapsed dots.
  *   A reader of an earlier release stops at such a block and logs
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
+ *   <li>A touch with the timestamp 2^62 is the record of a removal. The 16 bytes of its origin are the record, as in
+ *   a {@link RemovalsMessage}. Backups have none.
  *   <li>A block of dead dots without any dot is the {@linkplain Dead#STALE_MARK mark of a stale backup}.
  *   <li>A block of touches without any touch is the {@linkplain Touches#COMPLETE_MARK mark of a complete backup}.
  *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
@@ -84,7 +87,28 @@ public sealed interface SnapshotBlock {
     }
 
     /** @param touch {@link io.grapevine.crdt.Entry#touch} */
-    record TouchedEntry(Dot dot, long touch, long leftNanos) {}
+    record TouchedEntry(Dot dot, long touch, long leftNanos) {
+
+        /** No entry has this touch. */
+        private static final long REMOVAL_MARK = Envelope.MAX_CLOCK;
+
+        /** The record of a removal, in a form that build 36400ec5 skips. It would refuse a new kind of block. */
+        public static TouchedEntry ofRemoval(long id, long stamp) {
+            return new TouchedEntry(new Dot(new Origin(id, stamp), 1), REMOVAL_MARK, VersionedEntry.FOREVER);
+        }
+
+        public boolean isRemoval() {
+            return touch == REMOVAL_MARK;
+        }
+
+        public long removalId() {
+            return dot.origin().high();
+        }
+
+        public long removalStamp() {
+            return dot.origin().low();
+        }
+    }
 
     /**
      * A piece of a chunk of strong keys. A chunk with a large collection is longer than a block may be.

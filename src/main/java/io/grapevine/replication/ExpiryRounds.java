@@ -92,6 +92,11 @@ public final class ExpiryRounds {
         isRequested = true;
     }
 
+    /** Whether this node has fetched what each of its peers had at this time. */
+    public boolean hasCompletedRoundSince(long nanos) {
+        return confirmedNanos != Deadlines.NEVER && confirmedNanos - nanos > 0;
+    }
+
     /**
      * The Unix time before which this node has all renewals of its peers.
      *

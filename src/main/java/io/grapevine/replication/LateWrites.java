@@ -1,15 +1,16 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.ContentHash;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.replication.Removals.Kind;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.EscapedKey;
 import io.grapevine.store.block.Key;
 import io.grapevine.store.order.KeyScan;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -19,106 +20,122 @@ import java.util.Map;
  * <p>A removal ends what its node has heard of. After a cut, a pause or a loss that may not be all, and what comes later would stay for good. So the node remembers for a while
  * what its clients have removed and touched, with the time, and does the same to older writes when they arrive. The other nodes only have to
  * {@linkplain Disseminator#shareClock know that time}, so that they date later writes after it.
+ * Removals are recorded in {@link Removals}, so other nodes apply them too while a member is absent.
  */
 final class LateWrites {
 
-    /** How many keys are remembered; the one not changed for longest is forgotten. */
-    static final int MAX_KEYS = 65_536;
-    /** How many removals of whole prefixes are remembered. */
-    static final int MAX_PREFIXES = 256;
+    /** Past it, the touch of the least recently used key is forgotten. */
+    private static final int MAX_TOUCHES = 65_536;
+
+    /** Names the record of the latest removal of any prefix. */
+    private static final long ANY_PREFIX = lengthId(-1);
 
     private final OrMap map;
-    private final Map<Long, KeyChange> keys = new LruMap<>(MAX_KEYS);
-    private final Map<Prefix, Long> prefixes = new LruMap<>(MAX_PREFIXES);
+    private final Removals removals;
+    private final Map<Long, Touch> touches = new LruMap<>(MAX_TOUCHES);
 
     /**
-     * What was done to a key last. Writes with a lower timestamp were made before.
+     * The last touch of a key. Writes with a lower timestamp were made before.
      *
-     * @param removed the timestamp of its removal; 0 if there was none
-     * @param touched that of its last ttl; 0 if there was none
-     * @param deadlineNanos when it expires by this ttl, on this node's clock; {@link VersionedEntry#FOREVER} if it does not
+     * @param deadlineNanos when the key expires, on this node's clock; {@link VersionedEntry#FOREVER} if it does not
      * @param hadValue whether the key had a value when it was touched
      */
-    private record KeyChange(long removed, long touched, long deadlineNanos, boolean hadValue) {}
+    private record Touch(long touched, long deadlineNanos, boolean hadValue) {}
 
-    /** The keys in one database that begin with this text of one character for each byte. */
-    private record Prefix(int database, String bytes) {
-
-        boolean contains(int databaseOf, byte[] key) {
-            return (database == KeyScan.ALL_DATABASES || database == databaseOf) && key.length >= bytes.length()
-                    && text(Arrays.copyOf(key, bytes.length())).equals(bytes);
-        }
-    }
-
-    LateWrites(OrMap map) {
+    LateWrites(OrMap map, Removals removals) {
         this.map = map;
+        this.removals = removals;
     }
 
-    private static String text(byte[] bytes) {
-        return new String(bytes, StandardCharsets.ISO_8859_1);
+    /** The hash itself names the record of the key's values. */
+    private static long keyId(long keyHash) {
+        return ~keyHash;
+    }
+
+    /** Names the record of the latest removal of a prefix with this length, which saves hashing most prefixes. */
+    private static long lengthId(int length) {
+        return ContentHash.of(0, 0, length);
+    }
+
+    private long prefixId(int database, byte[] key, int length) {
+        return ContentHash.of(map.blockHash(Arrays.copyOf(key, length)), database, length);
     }
 
     void onRemoved(long keyHash, long timestamp) {
-        keys.put(keyHash, new KeyChange(timestamp, 0, 0, false));
+        removals.putRequest(Kind.KEY, keyId(keyHash), timestamp);
+        onChanged(keyHash);
+    }
+
+    /** The peer's reply waits for this, so its record outlives a crash just after that reply. */
+    void onRemovedAtPeer(long keyHash, long timestamp) {
+        if (removals.isRetaining()) {
+            removals.putValue(Kind.KEY, keyId(keyHash), timestamp, true);
+        }
     }
 
     /** @param leftNanos as for {@link OrMap#touch} */
     void onTouched(Now now, Key key, long leftNanos, long timestamp) {
-        KeyChange before = keys.get(key.hash());
         long deadlineNanos = leftNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : now.nanos() + Math.min(leftNanos, VersionedEntry.MAX_LEFT_NANOS);
-        boolean hadValue = map.peek(key, now.nanos()) != null;
-        keys.put(key.hash(), new KeyChange(before == null ? 0 : before.removed, timestamp, deadlineNanos, hadValue));
+        touches.put(key.hash(), new Touch(timestamp, deadlineNanos, map.peek(key, now.nanos()) != null));
     }
 
     /** A late write does not get this change, so it must not get the touch that came before the change either. */
     void onChanged(long keyHash) {
-        KeyChange before = keys.isEmpty() ? null : keys.get(keyHash);
-        if (before != null && before.touched != 0) {
-            onRemoved(keyHash, before.removed);
+        if (!touches.isEmpty()) {
+            touches.remove(keyHash);
         }
     }
 
     /** @param database {@link KeyScan#ALL_DATABASES} for all */
-    void onPrefixRemoved(int database, byte[] prefix, long timestamp) {
-        prefixes.put(new Prefix(database, text(prefix)), timestamp);
+    void onPrefixRemoved(Kind kind, int database, byte[] prefix, long timestamp) {
+        removals.putRequest(kind, prefixId(database, prefix, prefix.length), timestamp);
+        removals.putRequest(kind, lengthId(prefix.length), timestamp);
+        removals.putRequest(kind, ANY_PREFIX, timestamp);
     }
 
     /** Whether a client has removed the key of an entry after that was written. */
     boolean isRemoved(VersionedEntry arrived) {
         // A tombstone has the timestamp of the value whose elements it hides. If it ended before that value, the nodes
         // that have the value would write it again and again.
-        if (keys.isEmpty() && prefixes.isEmpty() || !arrived.kind().isOfClients() || arrived.isEmptied()) {
-            return false;
-        }
-        KeyChange change = keys.get(map.keyHash(arrived));
-        boolean isRemoved = change != null && arrived.timestamp() < change.removed;
-        return isRemoved || isUnderRemovedPrefix(arrived, arrived.timestamp());
+        return arrived.kind().isOfClients() && !arrived.isEmptied() && removedAfter(arrived, arrived.timestamp()) > 0;
+    }
+
+    /** The timestamp of the last removal of the entry's key, by name or by prefix; 0 unless it is after this one. */
+    long removedAfter(VersionedEntry arrived, long timestamp) {
+        long byName = removals.mayHave(Kind.KEY) ? removals.get(Kind.KEY, keyId(map.keyHash(arrived))) : 0;
+        return Math.max(byName > timestamp ? byName : 0, prefixRemovedAfter(arrived, timestamp));
     }
 
     boolean hasPrefixes() {
-        return !prefixes.isEmpty();
+        return prefixRecord(ANY_PREFIX) > 0;
     }
 
-    /** Whether a client has removed a prefix of the entry's key after this timestamp. */
-    boolean isUnderRemovedPrefix(VersionedEntry arrived, long timestamp) {
-        if (prefixes.isEmpty()) {
-            return false;
+    /** As {@link #removedAfter}, for removals by prefix only. */
+    long prefixRemovedAfter(VersionedEntry arrived, long timestamp) {
+        if (prefixRecord(ANY_PREFIX) <= timestamp) {
+            return 0;
         }
         byte[] address = arrived.address();
         boolean isEscaped = EscapedKey.isAddress(address);
         int database = isEscaped ? EscapedKey.database(address) : 0;
         byte[] key = isEscaped ? EscapedKey.key(address) : address;
-        for (Map.Entry<Prefix, Long> removed : prefixes.entrySet()) {
-            if (timestamp < removed.getValue() && removed.getKey().contains(database, key)) {
-                return true;
+        long latest = timestamp;
+        for (int length = 0; length <= key.length; length++) {
+            if (prefixRecord(lengthId(length)) > latest) {
+                latest = Math.max(latest, prefixRecord(prefixId(database, key, length)));
+                latest = Math.max(latest, prefixRecord(prefixId(KeyScan.ALL_DATABASES, key, length)));
             }
         }
-        return false;
+        return latest > timestamp ? latest : 0;
+    }
+
+    private long prefixRecord(long id) {
+        return Math.max(removals.get(Kind.PREFIX, id), removals.get(Kind.UNFINISHED_PREFIX, id));
     }
 
     /** Gives an entry the ttl which this node has given its key after the entry was written. */
     void applyTouch(Now now, VersionedEntry arrived, OutgoingWrites writes) {
-        KeyChange change = keys.isEmpty() || !arrived.kind().isOfClients() ? null : keys.get(map.keyHash(arrived));
+        Touch change = touches.isEmpty() || !arrived.kind().isOfClients() ? null : touches.get(map.keyHash(arrived));
         Entry entry = change == null || arrived.timestamp() >= change.touched ? null : map.dots().entry(arrived.dot());
         if (change == null || entry == null || entry.touch() >= change.touched) {
             return;

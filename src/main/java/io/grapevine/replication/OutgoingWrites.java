@@ -34,6 +34,7 @@ public final class OutgoingWrites {
     private final SparedEntries spared;
     private final Evictor evictor;
     private final PendingMoves moves;
+    private final Removals removals;
     private final LateWrites late;
     private BiConsumer<Now, Entry> mergedListener = (now, version) -> {};
 
@@ -62,7 +63,8 @@ public final class OutgoingWrites {
         this.spared = spared;
         this.evictor = evictor;
         this.moves = moves;
-        late = new LateWrites(map);
+        removals = new Removals(map.hlc(), settings.maxBytes());
+        late = new LateWrites(map, removals);
     }
 
     // ---- writes
@@ -154,6 +156,10 @@ public final class OutgoingWrites {
 
     // ---- removals and touches, and the older writes that arrive after them
 
+    public Removals removals() {
+        return removals;
+    }
+
     /** A client removes this key, whether there is anything to remove or not. Older writes end when they arrive. */
     public void onRemoved(Now now, Key key, long timestamp) {
         late.onRemoved(key.hash(), timestamp);
@@ -176,6 +182,7 @@ public final class OutgoingWrites {
 
     /** A client of a peer has removed a key. Ends an older value, as that peer would when the value reached it. */
     void onRemovedAtPeer(Now now, long keyHash, long timestamp) {
+        late.onRemovedAtPeer(keyHash, timestamp);
         Entry shown = map.live(keyHash, now.nanos());
         if (shown != null && !shown.isStrong()) {
             List<Entry> versions = map.siblings(map.keyAt(shown.address()), now.nanos());
@@ -187,11 +194,12 @@ public final class OutgoingWrites {
 
     /** A client begins to remove all keys with a prefix. Older writes end when they arrive. */
     public void onPrefixRemoved(int database, byte[] prefix, long timestamp) {
-        late.onPrefixRemoved(database, prefix, timestamp);
+        late.onPrefixRemoved(Removals.Kind.UNFINISHED_PREFIX, database, prefix, timestamp);
     }
 
     /** The last key with a prefix is removed here. The reply waits until no peer in sync shows one that has ended. */
-    public void onPrefixEmptied(Now now) {
+    public void onPrefixEmptied(Now now, int database, byte[] prefix, long timestamp) {
+        late.onPrefixRemoved(Removals.Kind.PREFIX, database, prefix, timestamp);
         if (hasPeers()) {
             disseminator.onPrefixEmptied(now);
         }
@@ -223,11 +231,16 @@ public final class OutgoingWrites {
             Key key = map.keyAt(arriving.address());
             long written = map.typed().lastExpiredWrite(now, key);
             MapChange removal =
-                    written > 0 && late.isUnderRemovedPrefix(arriving, written) ? map.removeExpired(now, key) : null;
+                    written > 0 && late.prefixRemovedAfter(arriving, written) > 0 ? map.removeExpired(now, key) : null;
             if (removal != null) {
                 onOwnWrite(now, removal);
             }
         }
+    }
+
+    /** As {@link LateWrites#removedAfter}. */
+    public long removedAfter(VersionedEntry arriving, long timestamp) {
+        return late.removedAfter(arriving, timestamp);
     }
 
     /** Ends a write of another node that comes too late, and tells the peers. */

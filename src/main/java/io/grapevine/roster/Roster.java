@@ -185,7 +185,7 @@ public final class Roster {
     }
 
     /** Whether a name has ever had a seat. */
-    boolean isFounded() {
+    public boolean isFounded() {
         return !seated.isEmpty() || rows().stream().anyMatch(row -> row.seatCounter() > 0);
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.function.LongBinaryOperator;
 import java.util.function.ObjIntConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -166,6 +167,20 @@ public abstract sealed class TypedValue implements LargeValue permits BloomValue
     public final long writtenAt(byte[] name) {
         Cell content = fields.content(name);
         return content == null ? 0 : content.timestamp();
+    }
+
+    /**
+     * Visits the name and the last write of each field or element that another version lacks, or has otherwise.
+     *
+     * @param before null to visit all
+     */
+    public final void visitWrittenSince(@Nullable TypedValue before, ObjLongConsumer<byte[]> visitor) {
+        Tree.visitDifference(before == null ? null : before.fields.tree(), fields.tree(), (old, field) -> {
+            if (field != null) {
+                visitor.accept(field.name(), field.content().timestamp());
+            }
+            return true;
+        });
     }
 
     /** The timestamp of the last write that the value contains; 0 if there is none. The next write needs a higher one. */

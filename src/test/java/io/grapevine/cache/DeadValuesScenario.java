@@ -3,15 +3,11 @@ package io.grapevine.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.node.RemovedElements;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.Slow;
 import io.grapevine.types.HashValue;
-import io.grapevine.types.SetValue;
 import io.grapevine.types.TypedValue;
-import io.grapevine.types.Write;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -112,20 +108,5 @@ final class DeadValuesScenario {
         cluster.heal();
         cluster.awaitEqual();
         assertThat(cluster.cache(0).values().get(KEY, HashValue.EMPTY).contains(Elements.name(0))).isTrue();
-    }
-
-    @Test
-    void theNamesOfRemovedElementsTakeASmallShareOfTheMemory() {
-        RemovedElements removed = new RemovedElements(32 << 20);
-        SetValue late = SetValue.EMPTY.add(Write.LATER, new byte[10_000]);
-        int remembered = 0;
-        for (int key = 0; key < 1_000; key++) {
-            removed.add(key, TypedValue.Type.SET, List.of(new byte[10_000]), 2);
-        }
-        for (int key = 0; key < 1_000; key++) {
-            remembered += removed.hasAny(key) ? 1 : 0;
-        }
-        assertThat(remembered).as("names of 10 kB in 1 MiB").isBetween(90, 105);
-        assertThat(removed.without(999, late, new Write(Write.LATER.origin(), 3, true)).size()).as("the latest removal still counts").isZero();
     }
 }

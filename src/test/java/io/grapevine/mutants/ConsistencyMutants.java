@@ -20,7 +20,7 @@ final class ConsistencyMutants {
                 Mutant.ofTest("answers: a write is answered before the others have it", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/ReplyWaits.java", "change.holdBack(wait);", "wait.end();"),
                 Mutant.ofTest("answers: what comes late survives its removal", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
-                        .edit("replication/LateWrites.java", "arrived.timestamp() < change.removed;", "false;"),
+                        .edit("replication/LateWrites.java", "byName > timestamp ? byName : 0", "0"),
                 Mutant.ofTest("answers: what comes late keeps its ttl", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/LateWrites.java",
                                 "writes.retouch(now, entry, change.touched, change.deadlineNanos);", ""),

@@ -174,8 +174,8 @@ final class AnsweredWritesLaws {
                         (node, now) -> node.writes().onRemoved(now, key(node, key)),
                         (node, now) -> node.writes().onTouched(now, key(node, key), TTL),
                         (node, now) -> {
-                            node.writes().onPrefixRemoved(now, 0, key.getBytes(UTF_8));
-                            node.replication().writes().onPrefixEmptied(now);
+                            long timestamp = node.writes().onPrefixRemoved(now, 0, key.getBytes(UTF_8));
+                            node.replication().writes().onPrefixEmptied(now, 0, key.getBytes(UTF_8), timestamp);
                         },
                         (node, now) -> {
                             node.writes().put(now, key(node, key), "text/plain", new byte[1], VersionedEntry.FOREVER);

@@ -110,9 +110,9 @@ final class FloodLaws {
 
     private static void remove(Node node, Now now, String key, boolean byPrefix) {
         if (byPrefix) {
-            node.writes().onPrefixRemoved(now, 0, key.getBytes(UTF_8));
+            long timestamp = node.writes().onPrefixRemoved(now, 0, key.getBytes(UTF_8));
             node.writes().remove(now, key(node, key));
-            node.replication().writes().onPrefixEmptied(now);
+            node.replication().writes().onPrefixEmptied(now, 0, key.getBytes(UTF_8), timestamp);
         } else {
             node.writes().onRemoved(now, key(node, key));
             node.writes().remove(now, key(node, key));

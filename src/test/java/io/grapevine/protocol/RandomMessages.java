@@ -51,6 +51,7 @@ import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.LargeDifference;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -164,6 +165,8 @@ public final class RandomMessages {
                 random.nextBytes(roster);
                 yield new RosterMessage(type, random.nextLong() >>> 16, ByteBuffer.wrap(roster));
             }
+            case REMOVALS -> new RemovalsMessage(RemovalsMessage.Type.values()[random.nextInt(4)],
+                    LongBuffer.wrap(random.longs(2L * random.nextInt(20)).toArray()));
             case PATH -> new PathMessage(PathMessage.Type.values()[random.nextInt(4)], random.nextInt(300));
         };
     }

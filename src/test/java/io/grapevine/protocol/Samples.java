@@ -44,6 +44,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -121,6 +122,7 @@ final class Samples {
                     7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));
             case LEASE_REPLY -> new LeaseMessage.Reply(0xfedc_ba98_7654L, 7, 750, 2, -5, true, false);
             case ROSTER -> new RosterMessage(RosterMessage.Type.STATE, 0xfedc_ba98_7654L, ByteBuffer.allocate(4));
+            case REMOVALS -> new RemovalsMessage(RemovalsMessage.Type.UPDATE, LongBuffer.wrap(new long[] {-2, 4_711}));
             case PATH -> new PathMessage(PathMessage.Type.PROBE, 5);
         };
     }

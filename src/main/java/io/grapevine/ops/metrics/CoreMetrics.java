@@ -80,6 +80,15 @@ final class CoreMetrics {
                 "The value of cache.maxBytes. Above it, entries are evicted from the cluster. Above 1.25"
                         + " times as much, this node also drops entries locally.",
                 node.memoryGuard()::maxBytes);
+        meters.gauge(
+                "grapevine.removals.usage.ratio",
+                "How full the records of the removals are that absent members have missed. Above 0.9, records are"
+                        + " dropped, and removed values can return with those members.",
+                node.retainedRemovals()::usage);
+        meters.counter(
+                "grapevine.removals.dropped",
+                "Records of removals that were not kept for absent members, for lack of room.",
+                node.retainedRemovals()::droppedCount);
         // A double holds 53 bits exactly. That is enough to see whether two nodes are equal.
         meters.gauge(
                 "grapevine.digest",

@@ -124,11 +124,10 @@ final class MergedModel {
         return !isRaced || step.hasConverged() && !(step.changesValue() && ttls.mayHaveExpiredApart(step));
     }
 
-    /** A DELETE also ends the earlier writes that reach its node only afterwards, unless clients went on using them. */
+    /** A DELETE also ends the earlier writes that reach its node only afterwards, even if clients go on using them. */
     private boolean endsUnseen(MergedStep removal, MergedStep write) {
         return removal.kind == Kind.REMOVE && removal.hasConverged() && removal.isRecorded
-                && history.isEarlier(write, removal)
-                && !history.any(other -> other.seen.get(write.number) && !history.isEarlier(other, removal));
+                && history.isEarlier(write, removal);
     }
 
     /** An element that is added after the removal of its collection remains. Other changes may go with their value. */

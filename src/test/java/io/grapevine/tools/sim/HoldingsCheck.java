@@ -40,7 +40,7 @@ final class HoldingsCheck implements Consumer<Node> {
      */
     private static final Set<String> BYTES = Set.of("TtlCheck.open", "TtlCheck.unasked",
             "RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
-            "LateChanges.uncovered", "RemovedElements.byKey", "SparedEntries.published");
+            "LateChanges.uncovered", "LateChanges.beforeArrival", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
             Map.entry("ExpiryRounds.absentNames", 5),
@@ -63,8 +63,9 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("PendingMoves.moves", 2_048),
             Map.entry("FetchedEntries.asked", 4_096),
             Map.entry("EndedValues.touches", 1_024),
-            Map.entry("LateWrites.keys", 65_536),
-            Map.entry("LateWrites.prefixes", 256),
+            Map.entry("LateWrites.touches", 65_536),
+            Map.entry("RemovalTransfers.sources", 16),
+            Map.entry("RemovalTransfers.targets", 4),
             Map.entry("PartialEntries.partial", 16_384),
             Map.entry("Partial.kills", 512),
             Map.entry("PathProbes.dueNanos", 1_024),

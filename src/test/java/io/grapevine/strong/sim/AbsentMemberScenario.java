@@ -1,0 +1,220 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static io.grapevine.strong.sim.Stories.node;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.replication.RetainedRemovals;
+import io.grapevine.strong.sim.MergedStep.ValueType;
+import io.grapevine.strong.sim.Network.Cut;
+import io.grapevine.strong.sim.Network.Protocol;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Node 3 is cut off, and keeps using what the clients of node 1 remove. */
+final class AbsentMemberScenario {
+
+    private static final long HOUR = 3_600 * SECOND;
+    private static final List<ValueType> TYPES =
+            List.of(ValueType.DOCUMENT, ValueType.COUNTER, ValueType.HASH, ValueType.LIST);
+
+    enum Restart {
+        STOP_IN_TURN,
+        KILL_IN_TURN,
+        STOP_BOTH
+    }
+
+    /** With no delay, the nodes remove and restart before they have noticed the cut. */
+    @ParameterizedTest
+    @CsvSource({
+        "false, 0, STOP_IN_TURN",
+        "false, 20, STOP_IN_TURN",
+        "false, 20, KILL_IN_TURN",
+        "true, 20, KILL_IN_TURN",
+        "true, 0, STOP_BOTH",
+        "true, 20, STOP_BOTH"
+    })
+    void removalsOutliveAllNodesThatHaveSeenThem(boolean hasDisks, int delaySeconds, Restart restart) {
+        simulate(hasDisks, run -> {
+            List<String> keys = new ArrayList<>();
+            for (String group : List.of("key/", "prefix/")) {
+                TYPES.forEach(type -> key(run, 1, group + type).add(type, 0, 0, HOUR));
+            }
+            run.simulator.run(SECOND);
+            cutOff(run);
+            for (ValueType type : TYPES) {
+                key(run, 3, "key/unseen/" + type).add(type, 0, 0, HOUR);
+                key(run, 3, "prefix/unseen/" + type).add(type, 0, 0, HOUR);
+            }
+            key(run, 3, "key/login").put(ValueType.DOCUMENT, 0, 0, HOUR);
+            key(run, 3, "key/string").put(0, 0, HOUR);
+            key(run, 3, "field").add(ValueType.HASH, 0, 0, HOUR);
+            run.simulator.run(delaySeconds * SECOND + SECOND / 4);
+
+            for (ValueType type : TYPES) {
+                key(run, 1, "key/" + type).remove();
+                key(run, 1, "key/unseen/" + type).remove();
+            }
+            key(run, 1, "key/login").remove();
+            key(run, 1, "key/string").remove();
+            key(run, 1, "prefix/").removeAsPrefix();
+            key(run, 1, "field").removeElement(ValueType.HASH, 0);
+            run.simulator.run(SECOND / 2);
+            restart(run, restart);
+            run.simulator.run(130 * SECOND);
+            restart(run, restart);
+
+            for (String group : List.of("key/", "prefix/", "key/unseen/", "prefix/unseen/")) {
+                for (ValueType type : TYPES) {
+                    key(run, 3, group + type).add(type, 1, 0, HOUR);
+                    keys.add(group + type);
+                }
+            }
+            key(run, 3, "key/login").add(ValueType.DOCUMENT, 1, 0, HOUR);
+            key(run, 3, "field").add(ValueType.HASH, 1, 0, HOUR);
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+            keys.addAll(List.of("key/login", "key/string", "field"));
+            for (String key : keys) {
+                boolean isCollection = key.endsWith("HASH") || key.endsWith("LIST") || key.equals("field");
+                for (int node = 1; node <= 3; node++) {
+                    assertThat(shown(run, node, key))
+                            .as("%s at node %d", key, node)
+                            .isEqualTo(isCollection ? "{1}" : "missing");
+                }
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsAreKeptOnlyUntilTheMemberIsBackOrForgotten(boolean isForgotten) {
+        simulate(false, run -> {
+            removeMissingKeys(run, 0, 100);
+            assertThat(recordCounts(run)).containsOnly(0);
+            cutOff(run);
+            run.simulator.run(200 * SECOND);
+            assertThat(recordCounts(run)).containsExactly(100, 100, 0);
+
+            if (isForgotten) {
+                run.faults.kill(node(run, 3));
+                node(run, 1).driver().run((node, now) -> node.forgetMember(now, "n3"));
+            }
+            run.faults.reconnect();
+            run.simulator.run(100 * SECOND);
+            removeMissingKeys(run, 0, 100);
+            assertThat(recordCounts(run)).containsOnly(0);
+        });
+    }
+
+    @Test
+    void anAlarmComesBeforeTheFirstRecordIsDropped() {
+        simulate(false, run -> {
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            RetainedRemovals retained = node(run, 2).driver().call((node, now) -> node.retainedRemovals());
+            for (int first = 0;
+                    run.simulator.trace.format(false).stream()
+                            .noneMatch(line -> line.contains("ALARM removals-nearly-full"));
+                    first += 4_000) {
+                removeMissingKeys(run, first, 4_000);
+                assertThat(retained.size()).isEqualTo(first + 4_000);
+            }
+            assertThat(retained.usage()).isBetween(0.75, 0.9);
+        });
+    }
+
+    @Test
+    void aRestartedNodeHasAllRecordsWhenItTurnsReady() {
+        simulate(false, run -> {
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            removeMissingKeys(run, 0, 30_000);
+            Machine second = node(run, 2).machine();
+            run.faults.kill(node(run, 2));
+            run.simulator.run(20 * SECOND);
+            run.cluster.network.add(new Cut(EnumSet.of(Protocol.TCP), (from, to) -> true));
+            second.start();
+            run.simulator.after(3 * SECOND, () -> {
+                run.faults.reconnect();
+                cutOff(run);
+            });
+            run.await("not ready", second::isReady, run.cluster::describe);
+            assertThat(recordCounts(run)).containsExactly(30_000, 30_000, 0);
+        });
+    }
+
+    private static void removeMissingKeys(Run run, int first, int count) {
+        node(run, 1).driver().run((node, now) -> {
+            for (int i = first; i < first + count; i++) {
+                node.writes().onRemoved(now, node.map().keyAt(String.valueOf(i).getBytes(UTF_8)));
+            }
+        });
+        run.simulator.run(SECOND);
+    }
+
+    private static List<Integer> recordCounts(Run run) {
+        return run.cluster.processes().stream()
+                .map(process -> process.driver()
+                        .<Integer>call((node, now) -> node.retainedRemovals().size()))
+                .toList();
+    }
+
+    private static void restart(Run run, Restart how) {
+        List<NodeProcess> both = List.of(node(run, 1), node(run, 2));
+        for (List<NodeProcess> nodes : how == Restart.STOP_BOTH
+                ? List.of(both)
+                : both.stream().map(List::of).toList()) {
+            nodes.forEach(how == Restart.KILL_IN_TURN ? run.faults::kill : run.faults::stop);
+            run.await("no stop", () -> nodes.stream().noneMatch(NodeProcess::isAlive), run.cluster::describe);
+            nodes.forEach(node -> node.machine().start());
+            if (how == Restart.STOP_BOTH) {
+                // With no ready peer, they wait for their third seed.
+                run.simulator.run(5 * SECOND);
+            } else {
+                awaitReady(run);
+            }
+        }
+    }
+
+    private static void cutOff(Run run) {
+        Machine away = node(run, 3).machine();
+        run.cluster.network.add(new Cut(EnumSet.allOf(Protocol.class), (from, to) -> (from == away) != (to == away)));
+    }
+
+    private static String shown(Run run, int node, String key) {
+        var entry = key(run, node, key).read();
+        return entry == null
+                ? "missing"
+                : MergedValues.elementsOf(entry.value()).toString();
+    }
+
+    private static MergedValues key(Run run, int node, String key) {
+        return new MergedValues(node(run, node).cache(), key);
+    }
+
+    private static void awaitReady(Run run) {
+        run.await("not ready", () -> run.cluster.machines.stream().allMatch(Machine::isReady), run.cluster::describe);
+    }
+
+    private static void simulate(boolean hasDisks, Consumer<Run> steps) {
+        Stories.simulate(3, false, run -> {
+            run.cluster.cacheBytes = 4 << 20;
+            for (Machine machine : run.cluster.machines) {
+                machine.hasDisk = hasDisks;
+                machine.prefixes = List.of();
+                machine.start();
+            }
+            awaitReady(run);
+            run.simulator.run(5 * SECOND);
+            steps.accept(run);
+        });
+    }
+}
