@@ -268,6 +268,8 @@ public final class FreshnessLease implements WritePermit {
     }
 
     private void ask(Now now) {
+        // The region and the capabilities of a member can arrive without an event.
+        group.onMembersChanged();
         stretchNanos = group.measureStretchNanos(grants::roundTripNanos);
         askedNanos = now.nanos();
         hasAskedForPermit = isHeld(now);

@@ -1,8 +1,5 @@
 package io.grapevine.lease;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
@@ -100,10 +97,10 @@ final class Grantor {
             holder.revoke(now);
         }
 
-        int millis = (int) NANOSECONDS.toMillis(allowedNanos(now, holder, request));
+        int millis = LeaseMessage.toMillis(allowedNanos(now, holder, request));
         boolean isPermitted = false;
         if (millis > 0) {
-            long untilNanos = now.nanos() + MILLISECONDS.toNanos(millis);
+            long untilNanos = now.nanos() + LeaseMessage.toNanos(millis);
             holder.leaseUntilNanos += Math.max(0, untilNanos - holder.leaseUntilNanos);
             holder.term = holder.term == NO_TERM ? ++lastTerm : holder.term;
             takeNotice(now, holder, request);
@@ -125,7 +122,7 @@ final class Grantor {
     }
 
     private long allowedNanos(Now now, Holder holder, Request request) {
-        long nanos = Math.min(LeaseGroup.MAX_LEASE_NANOS, MILLISECONDS.toNanos(request.leaseMillis()));
+        long nanos = Math.min(LeaseGroup.MAX_LEASE_NANOS, LeaseMessage.toNanos(request.leaseMillis()));
         for (Holder writer : holders.values()) {
             if (writer.excludes(now, holder.run)) {
                 return 0;
@@ -142,7 +139,7 @@ final class Grantor {
                 && holders.values().stream().noneMatch(other -> other.hasGivenNotice(now, writer.run))) {
             writer.current = request.current();
             writer.noticeUntilNanos = now.nanos() + NOTICE_NANOS;
-            writer.deadlineNanos = now.nanos() + MILLISECONDS.toNanos(request.noticeMillis());
+            writer.deadlineNanos = now.nanos() + LeaseMessage.toNanos(request.noticeMillis());
         }
     }
 

@@ -1,10 +1,9 @@
 package io.grapevine.lease;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.LeaseMessage.Reply;
 import io.grapevine.roster.Seats;
 import java.util.LinkedHashMap;
@@ -85,7 +84,7 @@ final class Grants {
                 grant.permitNumber = -1;
             }
             grant.isCaughtUp |= hasSameEntries || !grant.isLoaded || now.nanos() - leaseUntilNanos < 0;
-            long nanos = MILLISECONDS.toNanos(reply.leaseMillis());
+            long nanos = LeaseMessage.toNanos(reply.leaseMillis());
             long untilNanos = askedNanos + nanos - nanos / DRIFT_DIVISOR;
             grant.leaseUntilNanos = Deadlines.later(grant.leaseUntilNanos, untilNanos);
             if (reply.isPermitted()) {

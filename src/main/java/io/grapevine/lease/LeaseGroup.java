@@ -60,7 +60,10 @@ final class LeaseGroup {
         allSeats = roster.seats();
         MemberRecord self = membership.self();
         List<MemberRecord> all = membership.peers();
-        peers = all.stream().filter(peer -> !peer.isFarFrom(self)).toList();
+        boolean haveRegions = all.stream().allMatch(peer -> peer.traits() == null || peer.region() != null);
+        peers = all.stream()
+                .filter(peer -> !haveRegions || !peer.isFarFrom(self))
+                .toList();
         isSupported = membership.connected()
                 && !seats.isComplete(name -> false)
                 && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS

@@ -1,7 +1,5 @@
 package io.grapevine.lease;
 
-import static java.util.concurrent.TimeUnit.NANOSECONDS;
-
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
@@ -82,14 +80,14 @@ final class LeaseRequests {
         int noticeMillis = Request.NO_NOTICE;
         if (isFresh && (isOverdue || isUrgent) && group.seats().isMajority(currentNames::contains)) {
             long leftNanos = isOverdue ? replies.skipNanos() - stretchNanos - MARGIN_NANOS - now.nanos() : 0;
-            noticeMillis = (int) NANOSECONDS.toMillis(Math.max(0, leftNanos));
+            noticeMillis = LeaseMessage.toMillis(Math.max(0, leftNanos));
         }
         forgetEnded(now);
         List<Long> ended = endedUntilNanos.keySet().stream()
                 .limit(Math.max(0, ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS - current.size() - overdue.size()))
                 .map(LeaseMessage::runOf)
                 .toList();
-        int leaseMillis = (int) NANOSECONDS.toMillis(LeaseGroup.LEASE_NANOS + stretchNanos);
+        int leaseMillis = LeaseMessage.toMillis(LeaseGroup.LEASE_NANOS + stretchNanos);
         return new Request(nextNumber(now), leaseMillis, noticeMillis, isFresh, current, overdue, ended);
     }
 

@@ -122,8 +122,7 @@ public final class MemoryGuard {
     public String absenceAdvice() {
         List<String> names = absentNames.get();
         return names.isEmpty()
-                ? "'grapevine doctor' names it. If it does not, a seed has never answered: start that node, or"
-                        + " remove it from gossip.seeds and restart this one."
+                ? "'grapevine doctor' names it."
                 : "Start that member. If it is gone for good, run 'grapevine forget " + names.get(0) + "'.";
     }
 

@@ -27,6 +27,14 @@ public sealed interface LeaseMessage extends NodeMessage {
         return origin.low() & (1L << Byte.SIZE * RUN_BYTES) - 1;
     }
 
+    static long toNanos(int millis) {
+        return millis * 1_000_000L;
+    }
+
+    static int toMillis(long nanos) {
+        return (int) (nanos / 1_000_000);
+    }
+
     /**
      * Asks for a lease. The sender's writes wait for the current and the overdue runs.
      *
