@@ -5,7 +5,6 @@ import io.grapevine.membership.Membership;
 import io.grapevine.roster.RosterView;
 import io.grapevine.types.CounterValue;
 import io.grapevine.types.TypedValue;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides whether a write may replace the old slots of a counter with their sum. That would lose the old additions
@@ -13,8 +12,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class CompactionCheck {
 
-    /** A comparison this recent has brought all slots that are old enough to be compacted. */
-    private static final long COMPARED_NANOS = TimeUnit.DAYS.toNanos(1);
+    /** A comparison in the last day has brought all slots that are old enough to be compacted. */
+    private static final long COMPARED_NANOS = 24 * 3_600_000_000_000L;
 
     private final NodeParts parts;
 
