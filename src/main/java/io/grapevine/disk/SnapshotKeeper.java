@@ -29,6 +29,8 @@ final class SnapshotKeeper {
     private final SnapshotWriter writer;
     /** That of the last snapshot of this run. */
     private long writtenDigest;
+    /** When that snapshot was finished, by the node's clock. */
+    private long writtenNanos;
     /** Other threads read these three. */
     private volatile SavePoint saved = SavePoint.NONE;
     private volatile boolean failing;
@@ -48,6 +50,21 @@ final class SnapshotKeeper {
         this.counters = counters;
         this.generations = generations;
         writer = new SnapshotWriter(driver, section, settings.cluster());
+    }
+
+    /** As {@link #write}, for the timer. Changes that the Raft log has saved wait for the longest interval. */
+    void writeIfDue(BooleanSupplier givenUp) {
+        boolean isEarly = settings.followsSize()
+                && driver.now().nanos() - writtenNanos < TimeUnit.MILLISECONDS.toNanos(settings.intervalMillis());
+        boolean lacksOnlyStrongKeys = areMergedKeysSaved() && section.version() != saved.strongVersion();
+        if (!(isEarly && lacksOnlyStrongKeys && section.isInLog())) {
+            write(givenUp);
+        }
+    }
+
+    private boolean areMergedKeysSaved() {
+        return generations.hasPublished()
+                && driver.<Long>call((node, now) -> SnapshotWriter.digestOf(node)) == writtenDigest;
     }
 
     /**
@@ -193,9 +210,7 @@ final class SnapshotKeeper {
 
     private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
-        boolean isCurrent = generations.hasPublished()
-                && driver.<Long>call((node, now) -> SnapshotWriter.digestOf(node)) == writtenDigest
-                && section.version() == saved.strongVersion();
+        boolean isCurrent = areMergedKeysSaved() && section.version() == saved.strongVersion();
         if (isCurrent && !isRequested && !shouldResize(measureRoom())) {
             counters.onCurrent(begunNanos);
             return;
@@ -217,6 +232,7 @@ final class SnapshotKeeper {
             }
             syncFailure = generations.publish();
             writtenDigest = written.digest();
+            writtenNanos = driver.now().nanos();
             saved = point;
             onPublished(written);
             counters.onWritten(begunNanos, written.bytes());

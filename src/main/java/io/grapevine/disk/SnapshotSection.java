@@ -31,11 +31,6 @@ public interface SnapshotSection {
             return false;
         }
 
-        /** Whether a restart would find the state in the {@link Log}, so that a snapshot may leave it out. */
-        default boolean isInLog() {
-            return false;
-        }
-
         /** Returns false if it was given up or aborted. */
         default boolean write(SnapshotFileWriter out, BooleanSupplier givenUp) throws IOException {
             return true;
@@ -77,6 +72,11 @@ public interface SnapshotSection {
     /** A number that changes with the state. */
     default long version() {
         return 0;
+    }
+
+    /** Whether a restart would find the state in the {@link Log}, so that a snapshot may wait or leave it out. */
+    default boolean isInLog() {
+        return false;
     }
 
     /** How many of the map's live bytes belong to this section. */

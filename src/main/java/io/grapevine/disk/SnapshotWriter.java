@@ -81,7 +81,7 @@ final class SnapshotWriter {
                     return null;
                 }
                 // Asked after the scan has begun, so that another state aborts the scan.
-                boolean omits = !withStrongKeys && scan.isInLog();
+                boolean omits = !withStrongKeys && section.isInLog();
                 Totals totals = write(() -> new SnapshotFileWriter(file).limitedBy(limit), scan, omits, Mark.NONE,
                         givenUp);
                 if (totals != null || !scan.isAborted()) {

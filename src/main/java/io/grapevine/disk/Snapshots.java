@@ -162,7 +162,7 @@ public final class Snapshots {
 
     /** Starts to write a snapshot every interval, if something has changed. */
     public void begin() {
-        repeat(keeper::pauseMillis, () -> keeper.write(step(() -> ending)));
+        repeat(keeper::pauseMillis, () -> keeper.writeIfDue(step(() -> ending)));
         repeat(() -> GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
         vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> {
             if (ending) {

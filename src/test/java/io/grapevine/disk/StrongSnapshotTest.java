@@ -13,6 +13,7 @@ import io.grapevine.protocol.SnapshotBlock.Strong;
 import io.grapevine.strong.leader.CommandRunner;
 import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.StrongTransport;
+import io.grapevine.testkit.Patience;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -149,6 +150,43 @@ final class StrongSnapshotTest {
     @Test
     void clockThatWasSetBackExtendsNoTtl() throws IOException {
         ttlsGoOnWhileTheNodeIsDown(-3_600, 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3", "false, 70"})
+    void changesThatTheLogHasWaitForTheLongestInterval(boolean hasLog, long expectedCount) throws IOException {
+        SnapshotSettings settings = new SnapshotSettings(directory, "node", "sim", 30_000, true, true);
+        machine.generations.prepare();
+        SnapshotKeeper keeper =
+                new SnapshotKeeper(machine.driver, machine.section, settings, machine.counters, machine.generations);
+        SnapshotSection.Log log = hasLog ? machine.section.log(settings) : SnapshotSection.NONE.log(settings);
+        log.open();
+        try {
+            attach();
+            Patience.soon().pollInSameThread().until(() -> {
+                settle();
+                return machine.strong.hasLeader() && machine.section.isInLog() == hasLog;
+            });
+            for (int second = 0; second < 70; second++) {
+                long nextNanos = machine.nanos + SECOND;
+                commit("s:lock", "renewal " + second);
+                machine.pass(nextNanos - machine.nanos);
+                keeper.writeIfDue(() -> false);
+            }
+            assertThat(machine.counters.written()).isEqualTo(expectedCount);
+
+            commit("s:lock", "again");
+            machine.put("merged", "at once");
+            keeper.writeIfDue(() -> false);
+            assertThat(saved()).containsEntry("merged", "at once");
+            commit("s:lock", "last");
+            keeper.writeLast(() -> false);
+            assertThat(saved()).containsEntry("s:lock", "last");
+        } finally {
+            machine.strong.close();
+            log.finish().toCompletableFuture().join();
+            log.close();
+        }
     }
 
     @Test

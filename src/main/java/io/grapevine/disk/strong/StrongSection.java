@@ -65,6 +65,12 @@ public final class StrongSection implements SnapshotSection {
     }
 
     @Override
+    public boolean isInLog() {
+        DiskBudget log = strong.diskBudget();
+        return log != null && log.holdsState();
+    }
+
+    @Override
     public long bytes() {
         return StrongEntries.of(driver.map()).bytes();
     }
@@ -143,12 +149,6 @@ public final class StrongSection implements SnapshotSection {
         @Override
         public boolean isAborted() {
             return driver.call((node, now) -> scan.isAborted());
-        }
-
-        @Override
-        public boolean isInLog() {
-            DiskBudget log = strong.diskBudget();
-            return log != null && log.holdsState();
         }
 
         @Override
