@@ -47,6 +47,11 @@ public final class FrameCodec {
         return body.length >= LONG_BYTES || EnvelopeCodec.isMarkedLong(body);
     }
 
+    /** The same for a frame whose array may be longer. */
+    public static boolean isLong(Frame frame) {
+        return frame.length() >= LONG_BYTES || EnvelopeCodec.isMarkedLong(frame.array());
+    }
+
     /** Whether the frame of a message may have {@link #LONG_BYTES}. */
     static boolean isLong(NodeMessage message) {
         return bytes(message) >= LONG_BYTES;
@@ -86,7 +91,7 @@ public final class FrameCodec {
     /** The same, and takes the bytes out of the frame. Each step frees its input, so a value is on the heap twice. */
     public Frame decode(Now now, Frame frame, RecentEntries entries) {
         try {
-            Envelope envelope = codec.decodeFrame(frame::body, map.hlc().last(), frame::discardBody);
+            Envelope envelope = codec.decodeFrame(frame::body, map.hlc().last(), frame::release);
             for (NodeMessage message : envelope.messages()) {
                 for (VersionedEntry version : versions(message)) {
                     map.typed().readAhead(now, version);

@@ -79,7 +79,7 @@ final class MessageRouter {
     /** Returns false if the datagram cannot be read. */
     boolean onDatagram(Now now, Address from, byte[] bytes) {
         counters.datagramsReceived++;
-        Envelope envelope = decode(now, from, bytes);
+        Envelope envelope = decode(now, from, Frame.of(bytes));
         if (envelope == null) {
             return false;
         }
@@ -181,7 +181,7 @@ final class MessageRouter {
     /** Returns false if the frame cannot be read, or comes from a stranger. */
     boolean onFrame(Now now, long stream, Frame frame) {
         Envelope decoded = frame.envelope();
-        Envelope envelope = decoded == null ? decode(now, null, frame.body()) : decoded;
+        Envelope envelope = decoded == null ? decode(now, null, frame) : decoded;
         if (envelope == null) {
             return false;
         }
@@ -259,10 +259,13 @@ final class MessageRouter {
     }
 
     /** @param from the sender's address; null for a stream */
-    private @Nullable Envelope decode(Now now, @Nullable Address from, byte[] bytes) {
+    private @Nullable Envelope decode(Now now, @Nullable Address from, Frame frame) {
         try {
-            return from == null ? codec.decodeFrame(bytes, map.hlc().last()) : codec.decode(bytes, map.hlc().last());
+            return from == null
+                    ? codec.decodeFrame(frame.array(), frame.length(), map.hlc().last())
+                    : codec.decode(frame.body(), map.hlc().last());
         } catch (MalformedDatagramException e) {
+            byte[] bytes = frame.body();
             NodeEvent event = unreadable.onMessage(now, from, bytes, e.reason(), map.counts().entries() > 0 && !replication.readiness().isStarting());
             if (event != null) {
                 events.add(event);

@@ -48,6 +48,7 @@ final class NodeStreams {
 
     private final EnvelopeCodec codec;
     private final FrameCodec frames;
+    private final FramePool pool = new FramePool();
     private final OrMap map;
     private final Membership membership;
     private final NodeCounters counters;
@@ -102,7 +103,9 @@ final class NodeStreams {
             commands.add(new StreamCommand.Send(
                     stream, FrameCodec.bytes(message), () -> frames.encode(envelope, number, compressed)));
         } else {
-            commands.add(new StreamCommand.Send(stream, codec.encode(envelope)));
+            Frame frame = pool.take(codec.length(envelope));
+            codec.encodeInto(envelope, frame.array(), frame.length());
+            commands.add(new StreamCommand.Send(stream, frame));
         }
     }
 

@@ -19,12 +19,16 @@ public sealed interface StreamCommand {
         private final long expectedBytes;
         /** Null once there is a body. */
         private @Nullable Supplier<byte[]> encoder;
-        private byte[] body;
+        private Frame frame;
 
         Send(long stream, byte[] body) {
+            this(stream, Frame.of(body));
+        }
+
+        Send(long stream, Frame frame) {
             this.stream = stream;
-            this.expectedBytes = body.length;
-            this.body = body;
+            this.expectedBytes = frame.length();
+            this.frame = frame;
         }
 
         /** @param encoder makes the body, which takes some time */
@@ -32,7 +36,7 @@ public sealed interface StreamCommand {
             this.stream = stream;
             this.expectedBytes = expectedBytes;
             this.encoder = encoder;
-            this.body = new byte[0];
+            this.frame = Frame.of(new byte[0]);
         }
 
         @Override
@@ -51,12 +55,17 @@ public sealed interface StreamCommand {
         }
 
         public byte[] body() {
+            return frame().body();
+        }
+
+        /** The body without a copy. The caller releases it when it has been written. */
+        public Frame frame() {
             Supplier<byte[]> left = encoder;
             if (left != null) {
-                body = left.get();
+                frame = Frame.of(left.get());
                 encoder = null;
             }
-            return body;
+            return frame;
         }
     }
 

@@ -160,9 +160,9 @@ final class EnvelopeCipher {
     }
 
     /** Decrypts an envelope into another array, at the same places. */
-    void open(byte[] envelope, byte[] opened) throws MalformedDatagramException {
+    void open(byte[] envelope, int length, byte[] opened) throws MalformedDatagramException {
         for (RingKey key : ring) {
-            if (key.tag == envelope[NUMBER] && opens(key, envelope, opened)) {
+            if (key.tag == envelope[NUMBER] && opens(key, envelope, length, opened)) {
                 System.arraycopy(envelope, 0, opened, 0, ENCRYPTED);
                 return;
             }
@@ -170,11 +170,11 @@ final class EnvelopeCipher {
         throw new MalformedDatagramException(Reason.FORGED, "sealed with another secret, or damaged");
     }
 
-    private boolean opens(RingKey key, byte[] envelope, byte[] opened) {
+    private boolean opens(RingKey key, byte[] envelope, int length, byte[] opened) {
         try {
             Cipher opening = key.opener(envelope);
             opening.init(Cipher.DECRYPT_MODE, key.of(envelope), nonce(envelope));
-            opening.doFinal(envelope, ENCRYPTED, envelope.length - ENCRYPTED, opened, ENCRYPTED);
+            opening.doFinal(envelope, ENCRYPTED, length - ENCRYPTED, opened, ENCRYPTED);
             return true;
         } catch (GeneralSecurityException e) {
             return false;

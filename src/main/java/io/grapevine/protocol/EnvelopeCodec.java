@@ -133,7 +133,15 @@ public final class EnvelopeCodec {
         return bytes;
     }
 
-    private byte[] unsealed(Envelope envelope) {
+    /** As {@link #encode(Envelope)}, into the start of an array that has room for the {@link #length}. */
+    public void encodeInto(Envelope envelope, byte[] bytes, int length) {
+        int end = length - trailerBytes(envelope.version());
+        write(new ByteWriter(bytes, 0, end, envelope.version()), envelope);
+        seal(bytes, end);
+    }
+
+    /** The length of the encoded envelope. Throws as {@link #encode(Envelope)} does. */
+    public int length(Envelope envelope) {
         ByteWriter measured = ByteWriter.measuring(envelope.version());
         write(measured, envelope);
         int trailerBytes = trailerBytes(envelope.version());
@@ -142,7 +150,12 @@ public final class EnvelopeCodec {
             throw new IllegalArgumentException("an envelope of " + size + " bytes and " + measured.elements()
                     + " elements that take " + measured.footprint() + " bytes of memory is too large");
         }
-        byte[] bytes = new byte[(int) size];
+        return (int) size;
+    }
+
+    private byte[] unsealed(Envelope envelope) {
+        int trailerBytes = trailerBytes(envelope.version());
+        byte[] bytes = new byte[length(envelope)];
         ByteWriter out = new ByteWriter(bytes, 0, bytes.length - trailerBytes, envelope.version());
         write(out, envelope);
         return bytes;
@@ -165,12 +178,17 @@ public final class EnvelopeCodec {
      *     take the receiver's clock too far ahead.
      */
     public Envelope decode(byte[] bytes, long receiverClock) throws MalformedDatagramException {
-        return decode(bytes, receiverClock, false);
+        return decode(bytes, bytes.length, receiverClock, false);
     }
 
     /** As {@link #decode(byte[], long)}, for the body of a frame, whose messages may be compressed. */
     public Envelope decodeFrame(byte[] bytes, long receiverClock) throws MalformedDatagramException {
-        return decode(bytes, receiverClock, true);
+        return decodeFrame(bytes, bytes.length, receiverClock);
+    }
+
+    /** The same for a body at the start of an array. The envelope does not refer to the array. */
+    public Envelope decodeFrame(byte[] bytes, int length, long receiverClock) throws MalformedDatagramException {
+        return decode(bytes, length, receiverClock, true);
     }
 
     /**
@@ -181,15 +199,16 @@ public final class EnvelopeCodec {
     public Envelope decodeFrame(Supplier<byte[]> body, long receiverClock, Runnable onOpened)
             throws MalformedDatagramException {
         int length = body.get().length;
-        int version = checkedVersion(body.get());
+        int version = checkedVersion(body.get(), length);
         byte[] opened = open(body.get(), version);
         onOpened.run();
         return read(opened, length, version, receiverClock, true);
     }
 
-    private Envelope decode(byte[] bytes, long receiverClock, boolean isFrame) throws MalformedDatagramException {
-        int version = checkedVersion(bytes);
-        return read(open(bytes, version), bytes.length, version, receiverClock, isFrame);
+    private Envelope decode(byte[] bytes, int length, long receiverClock, boolean isFrame)
+            throws MalformedDatagramException {
+        int version = checkedVersion(bytes, length);
+        return read(open(bytes, length, version), length, version, receiverClock, isFrame);
     }
 
     /**
@@ -292,9 +311,9 @@ public final class EnvelopeCodec {
     }
 
     /** Checks what can be checked without a key. */
-    private int checkedVersion(byte[] bytes) throws MalformedDatagramException {
-        if (bytes.length < emptyBytes(EnvelopeHeader.PLAIN) || bytes.length > MAX_FRAME_BYTES || bytes[0] != EnvelopeHeader.MAGIC) {
-            throw new MalformedDatagramException(Reason.MALFORMED, bytes.length + " bytes that are not a Grapevine envelope");
+    private int checkedVersion(byte[] bytes, int length) throws MalformedDatagramException {
+        if (length < emptyBytes(EnvelopeHeader.PLAIN) || length > MAX_FRAME_BYTES || bytes[0] != EnvelopeHeader.MAGIC) {
+            throw new MalformedDatagramException(Reason.MALFORMED, length + " bytes that are not a Grapevine envelope");
         }
         int version = bytes[1] & 0xff;
         if (!EnvelopeHeader.isSupported(version)) {
@@ -303,8 +322,8 @@ public final class EnvelopeCodec {
         if (!header.isOfCluster(bytes)) {
             throw new MalformedDatagramException(Reason.FOREIGN, "from another cluster");
         }
-        if (bytes.length < emptyBytes(version)) {
-            throw new MalformedDatagramException(Reason.MALFORMED, bytes.length + " bytes, too few for version " + version);
+        if (length < emptyBytes(version)) {
+            throw new MalformedDatagramException(Reason.MALFORMED, length + " bytes, too few for version " + version);
         }
         return version;
     }
@@ -315,11 +334,16 @@ public final class EnvelopeCodec {
      * @return the same bytes, decrypted from the clock on; valid until the next call
      */
     byte[] open(byte[] bytes, int version) throws MalformedDatagramException {
+        return open(bytes, bytes.length, version);
+    }
+
+    private byte[] open(byte[] array, int length, int version) throws MalformedDatagramException {
         if (isEncrypted(version)) {
-            byte[] opened = bytes.length <= buffer.length ? buffer : frameBuffer(bytes.length);
-            cipher.open(bytes, opened);
+            byte[] opened = length <= buffer.length ? buffer : frameBuffer(length);
+            cipher.open(array, length, opened);
             return opened;
         }
+        byte[] bytes = length == array.length ? array : Arrays.copyOf(array, length);
         if (!isAuthentic(bytes)) {
             throw new MalformedDatagramException(Reason.FORGED, "the MAC does not match");
         }

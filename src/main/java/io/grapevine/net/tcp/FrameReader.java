@@ -1,5 +1,7 @@
 package io.grapevine.net.tcp;
 
+import io.grapevine.node.Frame;
+import io.grapevine.node.FramePool;
 import io.vertx.core.buffer.Buffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -28,8 +30,8 @@ final class FrameReader {
     private static final int FIRST_BYTES = 4_096;
     /** Enough for a full frame of deltas, which so needs no second array on a busy connection. */
     private static final int MAX_INITIAL_BYTES = 256 << 10;
-    private static final byte[] NOTHING = {};
 
+    private final FramePool pool;
     private final Beginning beginning;
     private final int maxFrameBytes;
     /** The longest body that is accepted for the next frame. */
@@ -38,7 +40,7 @@ final class FrameReader {
     private int initialBytes = FIRST_BYTES;
     private int lengthBytesRead;
     private int length;
-    private byte @Nullable [] body;
+    private @Nullable Frame body;
     private int bodyBytesRead;
     private boolean begun;
     private @Nullable Buffer rest;
@@ -48,7 +50,8 @@ final class FrameReader {
      * @param maxFirstFrameBytes the longest first body; it is shorter because the sender is not authenticated yet
      * @param maxFrameBytes the longest of the other bodies
      */
-    FrameReader(Beginning beginning, int maxFirstFrameBytes, int maxFrameBytes) {
+    FrameReader(FramePool pool, Beginning beginning, int maxFirstFrameBytes, int maxFrameBytes) {
+        this.pool = pool;
         this.beginning = beginning;
         this.maxFrameBytes = maxFrameBytes;
         this.maxBytes = maxFirstFrameBytes;
@@ -59,7 +62,7 @@ final class FrameReader {
      *
      * @return false if a length is 0 or above the limit, or a body begins wrongly; the connection is then useless
      */
-    boolean read(Buffer piece, Consumer<byte[]> frames) {
+    boolean read(Buffer piece, Consumer<Frame> frames) {
         int at = 0;
         while (at < piece.length()) {
             if (body == null) {
@@ -74,7 +77,7 @@ final class FrameReader {
                     return false;
                 }
                 begun = true;
-                body = NOTHING;
+                body = Frame.of(new byte[0]);
             }
             int before = bodyBytesRead;
             at = readBody(piece, at, body);
@@ -83,7 +86,7 @@ final class FrameReader {
                 return false;
             }
             if (bodyBytesRead == length) {
-                byte[] frame = body;
+                Frame frame = body;
                 initialBytes = Math.max(initialBytes, 2 * Math.min(length, MAX_INITIAL_BYTES / 2));
                 forget();
                 maxBytes = maxFrameBytes;
@@ -100,7 +103,7 @@ final class FrameReader {
 
     /** The memory that an incomplete frame takes. */
     int heldBytes() {
-        return body == null ? 0 : body.length;
+        return body == null ? 0 : body.length();
     }
 
     /** The length that the incomplete frame has announced. */
@@ -118,17 +121,19 @@ final class FrameReader {
 
     /** Checks the bytes of the body that arrived after {@code from}. */
     private boolean beginsRight(int from) {
-        return body == null || beginning.isValid(body, from, bodyBytesRead);
+        return body == null || beginning.isValid(body.array(), from, bodyBytesRead);
     }
 
-    private int readBody(Buffer piece, int at, byte[] arrived) {
+    private int readBody(Buffer piece, int at, Frame arrived) {
         int count = Math.min(piece.length() - at, length - bodyBytesRead);
-        byte[] target = arrived;
-        if (bodyBytesRead + count > target.length) {
-            target = Arrays.copyOf(target, capacity(bodyBytesRead + count));
+        Frame target = arrived;
+        if (bodyBytesRead + count > target.length()) {
+            int capacity = capacity(bodyBytesRead + count);
+            boolean isWhole = bodyBytesRead == 0 && capacity == length;
+            target = isWhole ? pool.take(length) : Frame.of(Arrays.copyOf(target.array(), capacity));
             body = target;
         }
-        piece.getBytes(at, at + count, target, bodyBytesRead);
+        piece.getBytes(at, at + count, target.array(), bodyBytesRead);
         bodyBytesRead += count;
         return at + count;
     }

@@ -1,5 +1,6 @@
 package io.grapevine.net.tcp;
 
+import io.grapevine.node.Frame;
 import io.grapevine.node.StreamCommand;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.timeout.IdleStateHandler;
@@ -28,7 +29,7 @@ final class Stream {
     private final @Nullable String acceptedFrom;
     private final FrameReader reader;
     /** Frames that the node does not have yet, because it waits for an earlier one. All have come in one piece with that one, after which the socket was paused. */
-    private final Queue<byte[]> frames = new ArrayDeque<>();
+    private final Queue<Frame> frames = new ArrayDeque<>();
     /** The bytes of these frames, and of the one that the node waits for. */
     private long waitingBytes;
     private boolean paused;
@@ -89,9 +90,9 @@ final class Stream {
         sendingLong = isSendingLong;
     }
 
-    void keep(byte[] frame) {
+    void keep(Frame frame) {
         frames.add(frame);
-        waitingBytes += frame.length;
+        waitingBytes += frame.length();
     }
 
     /** The node has got a frame of so many bytes. */
@@ -105,7 +106,7 @@ final class Stream {
     }
 
     /** The next frame for the node; null if there is none yet. */
-    byte @Nullable [] nextFrame() {
+    @Nullable Frame nextFrame() {
         return closed || paused ? null : frames.poll();
     }
 
@@ -178,8 +179,17 @@ final class Stream {
         noticeDue = due;
     }
 
+    /** Writes a whole frame, and releases it when the kernel has it. */
+    void send(Frame frame) {
+        send(frame.array(), frame.length(), 0, frame.length()).onSuccess(written -> frame.release());
+    }
+
     /** Writes the bytes of a frame between two indexes. The future completes when the kernel has them. */
     Future<Void> send(byte[] body, int from, int to) {
+        return send(body, body.length, from, to);
+    }
+
+    private Future<Void> send(byte[] body, int length, int from, int to) {
         NetSocket open = socket;
         if (closed || open == null) {
             return Future.failedFuture("the stream is not open");
@@ -187,7 +197,7 @@ final class Stream {
         int first = from == 0 ? Math.min(to, PIECE_BYTES) : 0;
         Future<Void> written = from == 0
                 ? open.write(BufferInternal.buffer(
-                        Unpooled.wrappedBuffer(Unpooled.copyInt(body.length), Unpooled.wrappedBuffer(body, 0, first))))
+                        Unpooled.wrappedBuffer(Unpooled.copyInt(length), Unpooled.wrappedBuffer(body, 0, first))))
                 : Future.succeededFuture();
         for (int at = from + first; at < to; at += PIECE_BYTES) {
             int count = Math.min(to - at, PIECE_BYTES);

@@ -6,11 +6,15 @@ import io.grapevine.driver.StreamHandler;
 import io.grapevine.driver.StreamTransport;
 import io.grapevine.node.Frame;
 import io.grapevine.node.FrameCodec;
+import io.grapevine.node.FramePool;
 import io.grapevine.node.StreamCommand;
+import io.netty.buffer.ByteBuf;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
+import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetServer;
@@ -51,6 +55,7 @@ public final class Streams implements StreamTransport {
     private final StreamCounters counters = new StreamCounters();
     private final ConcurrentLinkedQueue<Runnable> commands = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final FramePool pool = new FramePool();
     private final OpenStreams streams;
     private final LongFrames longFrames;
     private @Nullable StreamHandler input;
@@ -165,7 +170,7 @@ public final class Streams implements StreamTransport {
                 longFrames.send(stream, send).onComplete(sent -> {
                     stream.setSendingLong(false);
                     if (sent.succeeded()) {
-                        onSent(stream, send);
+                        onSent(stream, send.frame().length());
                         executeNext(stream);
                     } else if (!stream.isPaused()) {
                         end(stream);
@@ -175,8 +180,9 @@ public final class Streams implements StreamTransport {
                     }
                 });
             } else if (command instanceof StreamCommand.Send send) {
-                var unused = stream.send(send.body(), 0, send.body().length);
-                onSent(stream, send);
+                int length = send.frame().length();
+                stream.send(send.frame());
+                onSent(stream, length);
             } else {
                 forget(stream);
                 stream.close();
@@ -184,9 +190,9 @@ public final class Streams implements StreamTransport {
         }
     }
 
-    private void onSent(Stream stream, StreamCommand.Send send) {
+    private void onSent(Stream stream, int length) {
         counters.framesSent.increment();
-        counters.bytesSent.add(send.body().length);
+        counters.bytesSent.add(length);
         notifyWhenWritable(stream);
     }
 
@@ -202,7 +208,7 @@ public final class Streams implements StreamTransport {
             return;
         }
         Stream stream = new Stream(number, node.epoch(), null,
-                new FrameReader(node::isValidStart, limits.maxFrameBytes(), limits.maxFrameBytes()));
+                new FrameReader(pool, node::isValidStart, limits.maxFrameBytes(), limits.maxFrameBytes()));
         streams.add(stream);
         client.connect(SocketAddress.inetSocketAddress(to.port(), to.host())).onComplete(connected -> {
             if (stream.isClosed()) {
@@ -241,7 +247,7 @@ public final class Streams implements StreamTransport {
         counters.accepted.increment();
         lastAccepted += 2;
         Stream stream = new Stream(lastAccepted, node.epoch(), from.host(),
-                new FrameReader(node::isValidStart, limits.maxFirstFrameBytes(), limits.maxFrameBytes()));
+                new FrameReader(pool, node::isValidStart, limits.maxFirstFrameBytes(), limits.maxFrameBytes()));
         streams.add(stream);
         stream.setFirstFrameTimer(vertx.setTimer(limits.firstFrame().toMillis(), timer -> {
             counters.tooSlow.increment();
@@ -275,7 +281,15 @@ public final class Streams implements StreamTransport {
             stream.setEnded();
             endIfDone(stream);
         });
-        socket.handler(piece -> onPiece(stream, socket, piece, node));
+        // For an ordinary handler, Vert.x would first copy each piece to the heap.
+        ((NetSocketInternal) socket).messageHandler(message -> {
+            ByteBuf piece = (ByteBuf) message;
+            try {
+                onPiece(stream, socket, BufferInternal.buffer(piece), node);
+            } finally {
+                piece.release();
+            }
+        });
     }
 
     private void onPiece(Stream stream, NetSocket socket, Buffer piece, StreamHandler node) {
@@ -289,6 +303,7 @@ public final class Streams implements StreamTransport {
         if (rest != null && other != null && stream.acceptedFrom() != null) {
             forget(stream);
             stream.release();
+            ((NetSocketInternal) socket).messageHandler(null);
             node.onStreamClosed(stream.number());
             other.accept(socket, rest);
         } else if (!sound) {
@@ -309,7 +324,7 @@ public final class Streams implements StreamTransport {
         }
     }
 
-    private void onFrame(Stream stream, byte[] frame, StreamHandler node) {
+    private void onFrame(Stream stream, Frame frame, StreamHandler node) {
         if (stream.isClosed()) {
             return;
         }
@@ -321,13 +336,13 @@ public final class Streams implements StreamTransport {
 
     /** Passes the frames that have arrived to the node, in their order. Long ones are decoded on another thread before, and the others wait. */
     private void passOn(Stream stream, StreamHandler node) {
-        for (byte[] next = stream.nextFrame(); next != null; next = stream.nextFrame()) {
-            // Only the frame refers to the bytes, so that the decoder can free them.
-            Frame frame = Frame.of(next);
-            int length = next.length;
-            if (!FrameCodec.isLong(next)) {
+        for (Frame next = stream.nextFrame(); next != null; next = stream.nextFrame()) {
+            Frame frame = next;
+            int length = frame.length();
+            if (!FrameCodec.isLong(frame)) {
                 stream.passed(length);
                 passOn(stream, node, frame);
+                frame.release();
             } else {
                 stream.pause();
                 node.onProgress(stream.number());

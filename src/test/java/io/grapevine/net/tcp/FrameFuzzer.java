@@ -1,5 +1,6 @@
 package io.grapevine.net.tcp;
 
+import io.grapevine.node.FramePool;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,14 +24,14 @@ public final class FrameFuzzer {
             return;
         }
         List<byte[]> whole = new ArrayList<>();
-        boolean sound = reader().read(Buffer.buffer(Arrays.copyOfRange(input, CUTS, input.length)), whole::add);
+        boolean sound = reader().read(Buffer.buffer(Arrays.copyOfRange(input, CUTS, input.length)), frame -> whole.add(frame.body()));
         List<byte[]> cut = new ArrayList<>();
         FrameReader reader = reader();
         boolean soundInPieces = true;
         int piece = 0;
         for (int at = CUTS; at < input.length && soundInPieces; piece++) {
             int end = Math.min(input.length, at + 1 + (input[piece % CUTS] & 0xff));
-            soundInPieces = reader.read(Buffer.buffer(Arrays.copyOfRange(input, at, end)), cut::add);
+            soundInPieces = reader.read(Buffer.buffer(Arrays.copyOfRange(input, at, end)), frame -> cut.add(frame.body()));
             if (reader.heldBytes() > Math.max(LEAST_HELD_BYTES, 2 * end)) {
                 throw new AssertionError(reader.heldBytes() + " bytes held of " + end);
             }
@@ -42,7 +43,7 @@ public final class FrameFuzzer {
     }
 
     private static FrameReader reader() {
-        return new FrameReader(FrameReaderTest.beginsWith(PREAMBLE), 300, 1 << 16);
+        return new FrameReader(new FramePool(), FrameReaderTest.beginsWith(PREAMBLE), 300, 1 << 16);
     }
 
     /** The inputs to begin with. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.grapevine.base.ClusterKey;
+import io.grapevine.node.FramePool;
 import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.PlainEnvelope;
@@ -92,7 +93,7 @@ final class FrameMutationLaws {
 
     private static long allocated(List<Buffer> pieces) {
         long before = THREADS.getCurrentThreadAllocatedBytes();
-        FrameReader reader = new FrameReader(CODEC.header()::matches, MAX_FIRST_BYTES, MAX_BYTES);
+        FrameReader reader = new FrameReader(new FramePool(), CODEC.header()::matches, MAX_FIRST_BYTES, MAX_BYTES);
         boolean sound = true;
         for (int i = 0; i < pieces.size() && sound; i++) {
             sound = reader.read(pieces.get(i), body -> {});
@@ -102,7 +103,7 @@ final class FrameMutationLaws {
 
     /** Reads and decodes a connection's bytes, without a node. */
     private static final class Reading {
-        final FrameReader reader = new FrameReader(CODEC.header()::matches, MAX_FIRST_BYTES, MAX_BYTES);
+        final FrameReader reader = new FrameReader(new FramePool(), CODEC.header()::matches, MAX_FIRST_BYTES, MAX_BYTES);
         final List<byte[]> frames = new ArrayList<>();
         boolean sound = true;
         int envelopes;
@@ -110,7 +111,7 @@ final class FrameMutationLaws {
         private int messages;
 
         void read(Buffer piece, int arrived) {
-            sound = reader.read(piece, this::frame);
+            sound = reader.read(piece, frame -> frame(frame.body()));
             assertThat(reader.heldBytes()).isLessThanOrEqualTo(Math.max(4_096, 2 * arrived));
             if (!sound) {
                 assertThat(reader.heldBytes()).isZero();

@@ -2,6 +2,8 @@ package io.grapevine.net.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.node.Frame;
+import io.grapevine.node.FramePool;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,11 +17,15 @@ class FrameReaderTest {
 
     private static final int MAX = 1 << 20;
 
-    private final FrameReader reader = new FrameReader((body, from, to) -> true, MAX, MAX);
+    private final FrameReader reader = new FrameReader(new FramePool(), (body, from, to) -> true, MAX, MAX);
     private final List<byte[]> frames = new ArrayList<>();
 
+    private void keep(Frame frame) {
+        frames.add(frame.body());
+    }
+
     private boolean read(Buffer piece) {
-        return reader.read(piece, frames::add);
+        return reader.read(piece, this::keep);
     }
 
     @ParameterizedTest
@@ -86,11 +92,11 @@ class FrameReaderTest {
 
     @Test
     void firstFrameHasALowerLimit() {
-        FrameReader wary = new FrameReader((body, from, to) -> true, 100, MAX);
-        assertThat(wary.read(Buffer.buffer().appendInt(101), frames::add)).isFalse();
-        FrameReader met = new FrameReader((body, from, to) -> true, 100, MAX);
-        assertThat(met.read(Buffer.buffer().appendInt(100).appendBytes(new byte[100]), frames::add)).isTrue();
-        assertThat(met.read(Buffer.buffer().appendInt(MAX).appendBytes(new byte[MAX]), frames::add)).isTrue();
+        FrameReader wary = new FrameReader(new FramePool(), (body, from, to) -> true, 100, MAX);
+        assertThat(wary.read(Buffer.buffer().appendInt(101), this::keep)).isFalse();
+        FrameReader met = new FrameReader(new FramePool(), (body, from, to) -> true, 100, MAX);
+        assertThat(met.read(Buffer.buffer().appendInt(100).appendBytes(new byte[100]), this::keep)).isTrue();
+        assertThat(met.read(Buffer.buffer().appendInt(MAX).appendBytes(new byte[MAX]), this::keep)).isTrue();
         assertThat(frames).hasSize(2);
     }
 
@@ -102,23 +108,23 @@ class FrameReaderTest {
             for (int pieces = 1; pieces <= 2; pieces++) {
                 byte[] bytes = preamble.clone();
                 bytes[wrong]++;
-                FrameReader strict = new FrameReader(beginsWith(preamble), MAX, MAX);
+                FrameReader strict = new FrameReader(new FramePool(), beginsWith(preamble), MAX, MAX);
                 Buffer length = Buffer.buffer().appendInt(MAX);
-                boolean sound = strict.read(pieces == 1 ? length.appendBytes(bytes) : length, frames::add);
+                boolean sound = strict.read(pieces == 1 ? length.appendBytes(bytes) : length, this::keep);
                 for (int i = 0; pieces == 2 && i <= wrong; i++) {
                     assertThat(sound).as("before byte %s", i).isTrue();
-                    sound = strict.read(Buffer.buffer(new byte[] {bytes[i]}), frames::add);
+                    sound = strict.read(Buffer.buffer(new byte[] {bytes[i]}), this::keep);
                 }
                 assertThat(sound).isFalse();
                 assertThat(strict.heldBytes()).isZero();
             }
         }
         assertThat(frames).isEmpty();
-        FrameReader strict = new FrameReader(beginsWith(preamble), MAX, MAX);
-        assertThat(strict.read(Buffer.buffer().appendInt(7).appendBytes(preamble).appendByte((byte) 9), frames::add)).isTrue();
-        assertThat(strict.read(Buffer.buffer().appendInt(2).appendBytes(new byte[] {'G', 1}), frames::add))
+        FrameReader strict = new FrameReader(new FramePool(), beginsWith(preamble), MAX, MAX);
+        assertThat(strict.read(Buffer.buffer().appendInt(7).appendBytes(preamble).appendByte((byte) 9), this::keep)).isTrue();
+        assertThat(strict.read(Buffer.buffer().appendInt(2).appendBytes(new byte[] {'G', 1}), this::keep))
                 .as("the decoder refuses frames that are too short").isTrue();
-        assertThat(strict.read(Buffer.buffer().appendInt(2).appendBytes(new byte[] {'G', 2}), frames::add)).isFalse();
+        assertThat(strict.read(Buffer.buffer().appendInt(2).appendBytes(new byte[] {'G', 2}), this::keep)).isFalse();
         assertThat(frames).hasSize(2);
     }
 
