@@ -41,6 +41,7 @@ public record RunningNode(String name, HostPort http, boolean https, HostPort re
     /** The same with a {@link DrainTime}. */
     public static RunningNode start(NodeConfig config, @Nullable ConfigFile file, long warmUpNanos, long drainNanos) {
         StandaloneNode started = StandaloneNode.start(config, file, warmUpNanos);
+        HeapHeadroom.install();
         GrapevineNode node = started.node();
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
                 node.reloader(), () -> {
