@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -37,15 +38,17 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the HTTP port with TLS. */
+/** Tests the HTTP port with TLS. BoringSSL serves the first key type, and the JDK the second. */
 @Slow
+@ParameterizedClass
+@ValueSource(strings = {"EC", "Ed25519"})
 class TlsTest {
 
     private static final TestCertificate CA = TestCertificate.authority("ca");
-    private static final TestCertificate SERVER = CA.issue("server");
     private static final SSLContext CLIENT = CA.client(null);
     private static final String CLOSE = "\r\nconnection: close\r\n";
 
@@ -53,6 +56,11 @@ class TlsTest {
     private Path directory;
 
     private final List<ServedNode> nodes = new ArrayList<>();
+    private final TestCertificate certificate;
+
+    TlsTest(String algorithm) {
+        certificate = CA.issue("server", algorithm, Duration.ofDays(30));
+    }
 
     @AfterEach
     void close() {
@@ -64,7 +72,7 @@ class TlsTest {
     }
 
     private ServedNode start(HttpSettings settings, boolean optional, boolean withClientCa) throws Exception {
-        SERVER.write(directory);
+        certificate.write(directory);
         Path clientCa = Files.writeString(directory.resolve("ca.crt"), CA.pem());
         TlsFiles files = new TlsFiles(directory.resolve("tls.crt"), directory.resolve("tls.key"), withClientCa ? clientCa : null);
         ServedNode node = ServedNode.start(settings, ServerTls.load("alpha", files, optional));

@@ -179,6 +179,7 @@ class ImageIT {
                 // With [aot], the JVM says that it cannot use the AOT cache of the image.
                 assertThat(each.container().log()).doesNotContain("little-memory", "[aot]");
                 assertThat(each.container().memoryMap()).contains("/opt/grapevine/native/libnetty_transport_native_epoll");
+                assertThat(each.container().exec("ls", "/opt/grapevine/native")).contains("libnetty_tcnative_linux_");
             }
             for (Running each : all) {
                 assertThat(each.container().terminate()).as(each.container()::log).isZero();

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  *     their own. So {@code ClientCertificate} answers 403 to all else from such clients. The fast path is off for them.
  * </ul>
  *
- * <p><b>Cost.</b> A handshake runs on the event loop and takes much longer than a read.
+ * <p><b>Cost.</b> A handshake runs on the event loop and takes much longer than a read, so handshakes take turns
+ * with the other work ({@code HandshakeQueue}).
  */
 @ChannelHandler.Sharable
 public final class HttpAcceptor extends ChannelInboundHandlerAdapter {

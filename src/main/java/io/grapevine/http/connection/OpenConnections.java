@@ -2,6 +2,7 @@ package io.grapevine.http.connection;
 
 import io.grapevine.http.exchange.LingeringClose;
 import io.grapevine.http.fast.FastPath;
+import io.grapevine.net.tls.TlsDetector;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -140,6 +141,11 @@ public final class OpenConnections {
     }
 
     private static void closeUnused(Channel channel) {
+        TlsDetector detector = channel.pipeline().get(TlsDetector.class);
+        if (detector != null && detector.isQueued()) {
+            after(QUIET_MILLIS, channel, () -> closeUnused(channel));
+            return;
+        }
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null && !tls.handshakeFuture().isDone()) {
             tls.handshakeFuture().addListener(done -> after(QUIET_MILLIS, channel, () -> closeUnused(channel)));

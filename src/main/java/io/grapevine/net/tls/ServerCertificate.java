@@ -7,9 +7,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -25,7 +23,7 @@ import javax.net.ssl.SSLException;
  * @param notAfter when it, or one of its issuers in the file, expires
  * @param chain the certificate, followed by its issuers
  */
-record ServerCertificate(SslContext context, String name, Instant notBefore, Instant notAfter, List<X509Certificate> chain) {
+record ServerCertificate(TlsProvider provider, String name, Instant notBefore, Instant notAfter, List<X509Certificate> chain) {
 
     /**
      * Creates it from the content of its files.
@@ -37,7 +35,6 @@ record ServerCertificate(SslContext context, String name, Instant notBefore, Ins
         PrivateKey key = PrivateKeys.read(content.key());
         List<X509Certificate> chain = Certificates.chain(content.certificate(), key, content.key());
         SslContextBuilder builder = SslContextBuilder.forServer(key, chain)
-                .sslProvider(SslProvider.JDK)
                 .protocols("TLSv1.3", "TLSv1.2")
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .applicationProtocolConfig(new ApplicationProtocolConfig(Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE,
@@ -47,7 +44,8 @@ record ServerCertificate(SslContext context, String name, Instant notBefore, Ins
             builder.trustManager(Certificates.trusted(clientCa)).clientAuth(ClientAuth.OPTIONAL);
         }
         try {
-            return new ServerCertificate(builder.build(), Certificates.name(chain.get(0)), chain.get(0).getNotBefore().toInstant(),
+            TlsProvider provider = TlsProvider.choose(builder, clientCa != null);
+            return new ServerCertificate(provider, Certificates.name(chain.get(0)), chain.get(0).getNotBefore().toInstant(),
                     chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow(), chain);
         } catch (SSLException | IllegalArgumentException e) {
             throw content.certificate().refusal("which Java cannot use (" + e.getMessage() + ")",

@@ -42,13 +42,14 @@ public final class ServerTls {
      */
     public static ServerTls load(String node, TlsFiles files, boolean optional) throws TlsFileException {
         ServerTls loaded = new ServerTls(node, files, optional);
+        loaded.logProvider();
         loaded.warnIfInvalid();
         return loaded;
     }
 
     /** For new connections. */
     public SslContext context() {
-        return certificate.context();
+        return certificate.provider().context();
     }
 
     public boolean isOptional() {
@@ -83,6 +84,7 @@ public final class ServerTls {
                 content = latest;
                 LogContext.of(node, () -> LOG.atInfo().addKeyValue(LogContext.EVENT, "certificate-loaded")
                         .log("uses the new certificate {}, which is valid until {}", next.name(), next.notAfter()));
+                logProvider();
                 warnIfInvalid();
             }
         } catch (TlsFileException e) {
@@ -97,6 +99,11 @@ public final class ServerTls {
                     .log("ALARM: the new certificate cannot be used, and the old one stays: {}", line));
         }
         fault = found;
+    }
+
+    private void logProvider() {
+        LogContext.of(node, () -> LOG.atInfo().addKeyValue(LogContext.EVENT, "tls-provider")
+                .log("serves TLS with {}", certificate.provider().description()));
     }
 
     private void warnIfInvalid() {

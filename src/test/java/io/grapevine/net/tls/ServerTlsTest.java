@@ -6,11 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.testkit.Der;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
-import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.OpenSsl;
+import io.netty.handler.ssl.OpenSslContext;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +18,8 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.security.auth.x500.X500Principal;
 import org.junit.jupiter.api.Test;
@@ -60,26 +59,41 @@ class ServerTlsTest {
         for (String version : List.of("TLSv1.3", "TLSv1.2")) {
             assertThat(connect(tls, version)).isEqualTo(version);
         }
+        assertThat(tls.context() instanceof OpenSslContext).as("BoringSSL")
+                .isEqualTo(OpenSsl.isAvailable() && Set.of("EC", "RSA").contains(algorithm));
         if (Set.of("EC", "RSA").contains(algorithm)) {
             assertThat(load(made.pem(), made.oldKey()).notAfter()).isEqualTo(made.certificate.getNotAfter().toInstant());
         }
     }
 
+    @Slow
+    @ParameterizedTest
+    @ValueSource(strings = {"EC", "RSA", "RSASSA-PSS", "Ed25519", "Ed448"})
+    void acceptsClientCertificatesOfEveryForm(String algorithm) throws Exception {
+        TlsFiles own = files(LEAF.pem() + MIDDLE.pem(), LEAF.key());
+        TlsFiles mutual = new TlsFiles(own.certificate(), own.key(), write("ca.crt", ROOT.pem()));
+        SSLContext client = ROOT.client(ROOT.issue("shop", algorithm, Duration.ofDays(9)));
+        try (TlsPort port = new TlsPort(ServerTls.load("alpha", mutual, false), () -> {})) {
+            assertThat(echo(port, client, "TLSv1.3").getLocalCertificates()).isNotEmpty();
+        }
+    }
+
     /** Returns the version that a client and the server have agreed on. */
     private static String connect(ServerTls tls, String version) throws Exception {
-        try (ServerSocket server = ((JdkSslContext) tls.context()).context().getServerSocketFactory().createServerSocket(0, 1, InetAddress.getLoopbackAddress());
-                SSLSocket client = (SSLSocket) ROOT.client(null).getSocketFactory().createSocket(InetAddress.getLoopbackAddress(), server.getLocalPort())) {
+        try (TlsPort port = new TlsPort(tls, () -> {})) {
+            SSLContext client = ROOT.client(null);
+            SSLSession first = echo(port, client, version);
+            assertThat(echo(port, client, version).getCreationTime()).as("resumed").isEqualTo(first.getCreationTime());
+            return first.getProtocol();
+        }
+    }
+
+    private static SSLSession echo(TlsPort port, SSLContext context, String version) throws IOException {
+        try (SSLSocket client = (SSLSocket) port.connect(context.getSocketFactory())) {
             client.setEnabledProtocols(new String[] {version});
-            CompletableFuture<Void> handshake = CompletableFuture.runAsync(() -> {
-                try (SSLSocket accepted = (SSLSocket) server.accept()) {
-                    accepted.startHandshake();
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-            client.startHandshake();
-            handshake.join();
-            return client.getSession().getProtocol();
+            client.getOutputStream().write(7);
+            assertThat(client.getInputStream().read()).isEqualTo(7);
+            return client.getSession();
         }
     }
 
