@@ -54,7 +54,7 @@ final class WebSessions {
         return new WebSessions(copies, "page-" + bytes + "-", count, bytes);
     }
 
-    private WebSessions(HttpCopies copies, String prefix, int count, int pageBytes) throws IOException {
+    WebSessions(HttpCopies copies, String prefix, int count, int pageBytes) throws IOException {
         this.copies = copies;
         this.pageBytes = pageBytes;
         this.counts = new long[count];
