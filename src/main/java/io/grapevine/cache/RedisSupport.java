@@ -42,7 +42,7 @@ public final class RedisSupport {
         return new CursorScan(cache, index, database, hashSlot);
     }
 
-    /** Reports that the running step has copied a value to another key, and has then removed the old key. */
+    /** Reports that the running step has moved a value or an element from one key to another. */
     public static void onMoved(ByteKeyCache cache, byte[] from, byte[] to) {
         cache.driver().run((node, now) -> node.writes().onMoved(now, cache.key(from), cache.key(to)));
     }

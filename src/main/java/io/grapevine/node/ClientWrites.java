@@ -108,7 +108,7 @@ public final class ClientWrites {
         return shown;
     }
 
-    /** Keeps the removal of a renamed key from reaching the peers before its value: {@code OutgoingWrites.onMoved}. */
+    /** Keeps the source of a move from reaching the peers before its target: {@code OutgoingWrites.onMoved}. */
     public void onMoved(Now now, Key from, Key to) {
         if (!map.isStrong(from) && !map.isStrong(to)) {
             seams.target.whenReleased(now, later -> replication.writes().onMoved(later, from, to));

@@ -39,16 +39,19 @@ final class DeltaItems {
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
     private BooleanSupplier readsStablePatches = () -> false;
+    private final PendingMoves moves;
     /** Of the present delta. */
     private boolean isSlow;
     private int maxWholeBytes;
 
     /** @param payloadBytes how much fits into a datagram */
-    DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge) {
+    DeltaItems(int payloadBytes, OrMap map, ReplacedEntries replaced, ReplacedLargeEntries replacedLarge,
+            PendingMoves moves) {
         this.payloadBytes = payloadBytes;
         this.map = map;
         this.replaced = replaced;
         this.replacedLarge = replacedLarge;
+        this.moves = moves;
     }
 
     /** Sets what tells whether the peer reads stable patches. */
@@ -128,7 +131,11 @@ final class DeltaItems {
             return new Deaths(List.of(), change.cause, change.hops);
         }
         Entry entry = live(change);
-        if (entry != null && change.isRemoval() && !entry.hasKey(change.key) && entry.origin().equals(map.self())) {
+        boolean needsTargets = moves.announces(change.key.hash());
+        if (needsTargets) {
+            // The removed dots die only when the announced entry arrives.
+            change.removed = List.of();
+        } else if (entry != null && change.isRemoval() && !entry.hasKey(change.key) && entry.origin().equals(map.self())) {
             // The new value has a change of its own. As its kills, these dots would count as overwritten.
             entry = null;
         }
@@ -177,6 +184,9 @@ final class DeltaItems {
         }
         change.entry = dot;
         List<Dot> kills = change.killsWithout(dot);
+        if (needsTargets) {
+            return announcement(now, entry, kills, change.hops);
+        }
         boolean uncertain = dot.equals(change.told) || isSlow;
         if (entry.largeValue() != null) {
             int room = uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES;

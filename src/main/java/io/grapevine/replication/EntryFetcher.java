@@ -366,10 +366,9 @@ final class EntryFetcher {
             }
             for (Edit edit : answer.edits()) {
                 WantedEntry want = wanted.get(edit.dot());
-                if (want != null) {
-                    Announcement announced = want.announcement;
-                    Objects.requireNonNull(deltaReceiver).onEdit(now, from, edit.after(announced.kills(), announced.hops()));
-                }
+                // The target of a move comes without being asked for.
+                Edit whole = want == null ? edit : edit.after(want.announcement.kills(), want.announcement.hops());
+                Objects.requireNonNull(deltaReceiver).onEdit(now, from, whole);
             }
             for (Dots dead : answer.dead()) {
                 // What they had replaced dies with the news of their end, which is on its way.

@@ -76,7 +76,6 @@ public final class OutgoingWrites {
             recentDots.add(now, entry.origin(), entry.number());
             spared.onWritten(now, entry);
             evictor.onOwnWrite(entry);
-            moves.onOwnWrite(entry);
             if (entry.kind() == EntryKind.TYPED) {
                 late.onChanged(entry.keyHash());
             }
@@ -105,12 +104,9 @@ public final class OutgoingWrites {
         }
     }
 
-    /** A client has just written the value of one key to another, and removed the first: {@link PendingMoves}. */
+    /** A client has just moved a value or an element from one key to another: {@link PendingMoves}. */
     public void onMoved(Now now, Key from, Key to) {
-        Entry target = map.live(to);
-        if (target != null && map.peek(from, now.nanos()) == null) {
-            moves.add(now, from.hash(), target.dot());
-        }
+        moves.add(now, from, to);
     }
 
     /** Entries were {@linkplain OrMap#touch touched} here. */

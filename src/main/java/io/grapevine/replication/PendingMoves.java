@@ -7,45 +7,79 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Write;
-import java.util.Iterator;
+import io.grapevine.store.block.Key;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that this node has moved to another key, and that no peer has under the new key yet. Until one has, the
- * removal of the old key is withheld from all peers: if it arrived alone, a crash of this node would lose the value.
+ * The values and elements that this node has moved from a source key to a target key, and that no peer has under the
+ * target yet. Until one has, no peer gets the source without the target: a crash of this node would lose what was moved.
  *
- * <p>{@link DeltaQueue} withholds the deltas of the old key, and {@link PullServer} its tombstone. Dead dots need no
- * such rule, because an exchange applies them only after it has fetched all entries.
+ * <pre>
+ * the source                                   its delta        a pull of it
+ * was removed or emptied                       is withheld      finds the tombstone unknown
+ * has a value                                  is withheld      brings the targets along
+ * has a value, and is in a cycle or overdue    announces it     brings the targets along
+ * </pre>
  *
- * <p>A new value of the old key ends the wait. So only removals are delayed, and two moves never wait for each other.
+ * <p>The last row keeps moves from waiting for each other, and a steady flow of moves from starving their source. Dead
+ * dots need no rule, because an exchange applies them only after it has fetched all entries.
  */
 final class PendingMoves {
 
-    /** Beyond it, the oldest removal is sent. The other half of the queries is left to clients. */
+    /** Beyond it, the oldest source is sent. The other half of the queries is left to clients. */
     private static final int MAX_MOVES = CopyQueries.MAX_WAITING / 2;
+    /** A source is overdue after this time. Fetching it with its targets costs far more than a delta. */
+    private static final long OVERDUE_NANOS = 50_000_000;
+
+    private static final class Source {
+        final Key key;
+        /** The latest move to each target, by the hash of its key. */
+        final Map<Long, Move> moves = new LinkedHashMap<>(2);
+
+        long sinceNanos;
+        boolean isOverdue;
+
+        Source(Key key, long sinceNanos) {
+            this.key = key;
+            this.sinceNanos = sinceNanos;
+        }
+    }
 
     private static final class Move {
-        final Dot target;
+        final Key target;
+        final Dot write;
         /** Null while no peer is being asked. */
         @Nullable
         CopyQuery query;
 
         boolean isCopied;
 
-        Move(Dot target) {
+        Move(Key target, Dot write) {
             this.target = target;
+            this.write = write;
         }
     }
+
+    /** The versions that hold what has left a source, also after further moves. The most distant come first. */
+    private record Targets(List<Entry> versions, boolean isCycle) {}
 
     private final OrMap map;
     private final PeerTable peerTable;
     private final CopyQueries queries;
-    /** By the hash of the old key, which all its versions share. The oldest comes first. */
-    private final Map<Long, Move> moves = new LinkedHashMap<>();
+    /** By the hash of the key, which all its versions share. The oldest comes first. */
+    private final Map<Long, Source> sources = new LinkedHashMap<>();
 
+    private int moveCount;
+    private long nowNanos;
     private boolean hasReleased;
 
     PendingMoves(OrMap map, PeerTable peerTable, CopyQueries queries) {
@@ -54,69 +88,153 @@ final class PendingMoves {
         this.queries = queries;
     }
 
-    /** @param target the write that holds the value now */
-    void add(Now now, long oldKeyHash, Dot target) {
-        if (moves.size() >= MAX_MOVES) {
-            release(moves.remove(moves.keySet().iterator().next()));
+    /** To be called when both keys have been written. */
+    void add(Now now, Key from, Key to) {
+        nowNanos = now.nanos();
+        Entry written = ownVersion(to);
+        if (written == null) {
+            return;
         }
-        Move move = new Move(target);
-        release(moves.put(oldKeyHash, move));
+        if (moveCount >= MAX_MOVES) {
+            Source oldest = sources.values().iterator().next();
+            sources.remove(oldest.key.hash());
+            oldest.moves.values().forEach(this::end);
+        }
+        Move move = new Move(to, written.dot());
+        Move earlier = sources.computeIfAbsent(from.hash(), hash -> new Source(from, nowNanos))
+                .moves
+                .put(to.hash(), move);
+        moveCount++;
+        if (earlier != null) {
+            end(earlier);
+        }
         ask(now, move);
     }
 
-    void onOwnWrite(Entry entry) {
-        if (!moves.isEmpty() && !entry.isEmptied()) {
-            release(moves.remove(entry.keyHash()));
-        }
-    }
-
     boolean withholds(long keyHash) {
-        return !moves.isEmpty() && moves.containsKey(keyHash);
+        return withholds(keyHash, List.of());
     }
 
     /**
-     * Whether the removal has to stay out of a delta with these items. It may follow the whole value in one delta,
-     * which arrives in one piece. That saves a round trip, and lets the peer's keyspace events report a rename.
+     * Whether a key has to stay out of a delta with these items. It may follow its whole targets in one delta, which
+     * arrives in one piece. That saves a round trip, and lets the peer's keyspace events report a rename.
      */
     boolean withholds(long keyHash, List<Item> delta) {
-        Move move = moves.isEmpty() ? null : moves.get(keyHash);
-        return move != null && delta.stream().noneMatch(item -> isWriteOf(move.target, item));
+        Source source = source(keyHash);
+        if (source == null) {
+            return false;
+        }
+        Targets targets = targets(source);
+        return !isAnnounced(source, targets) && !targets.versions.stream().allMatch(target -> isIn(delta, target));
     }
 
-    private static boolean isWriteOf(Dot dot, Item item) {
-        return item instanceof Write write && write.version().dot().equals(dot);
+    /** Whether a delta may only announce the key, so that the peer fetches it with its targets. */
+    boolean announces(long keyHash) {
+        Source source = source(keyHash);
+        return source != null && isAnnounced(source, targets(source));
     }
 
-    /** Ends the moves that need not wait any longer. Returns whether any move has ended since the last call. */
+    /** The versions that a peer has to get no later than this one. */
+    List<Entry> targetsOf(Entry version) {
+        Source source = source(version.keyHash());
+        return source == null || !version.origin().equals(map.self()) ? List.of() : targets(source).versions;
+    }
+
+    /** A peer has fetched a key with its targets, so its next changes can wait again. */
+    void onFetched(Now now, long keyHash) {
+        Source source = source(keyHash);
+        if (source != null) {
+            source.sinceNanos = now.nanos();
+            source.isOverdue = false;
+        }
+    }
+
+    /** Ends the moves that need not wait any longer. Returns whether any withheld change may be free to leave. */
     boolean advance(Now now) {
-        if (!moves.isEmpty()) {
-            for (Iterator<Move> all = moves.values().iterator(); all.hasNext(); ) {
-                Move move = all.next();
-                if (peerTable.size() == 0) {
-                    stopAsking(move);
-                } else if (move.isCopied || isGone(move.target)) {
-                    all.remove();
-                    release(move);
-                } else if (move.query == null) {
-                    ask(now, move);
+        nowNanos = now.nanos();
+        if (!sources.isEmpty()) {
+            sources.values().removeIf(source -> {
+                source.moves.values().removeIf(move -> tryEnd(now, move));
+                if (!source.isOverdue && nowNanos - source.sinceNanos >= OVERDUE_NANOS) {
+                    source.isOverdue = true;
+                    hasReleased = true;
                 }
-            }
+                return source.moves.isEmpty();
+            });
         }
         boolean result = hasReleased;
         hasReleased = false;
         return result;
     }
 
+    private @Nullable Source source(long keyHash) {
+        return sources.isEmpty() ? null : sources.get(keyHash);
+    }
+
+    private boolean isAnnounced(Source source, Targets targets) {
+        return (source.isOverdue || targets.isCycle) && !targets.versions.isEmpty() && ownVersion(source.key) != null;
+    }
+
+    private Targets targets(Source source) {
+        List<Entry> versions = new ArrayList<>();
+        Set<Long> visited = new HashSet<>();
+        Deque<Move> open = new ArrayDeque<>(source.moves.values());
+        while (!open.isEmpty()) {
+            Key target = open.remove().target;
+            if (visited.add(target.hash()) && target.hash() != source.key.hash()) {
+                Entry version = ownVersion(target);
+                if (version != null) {
+                    versions.add(version);
+                }
+                Source next = source(target.hash());
+                if (next != null) {
+                    open.addAll(next.moves.values());
+                }
+            }
+        }
+        Collections.reverse(versions);
+        return new Targets(versions, visited.contains(source.key.hash()));
+    }
+
+    /** The versions of other nodes outlive this one anyway. */
+    private @Nullable Entry ownVersion(Key key) {
+        for (Entry version : map.siblings(key, nowNanos)) {
+            if (!version.isEmptied() && version.origin().equals(map.self())) {
+                return version;
+            }
+        }
+        return null;
+    }
+
+    private static boolean isIn(List<Item> delta, Entry version) {
+        Dot dot = version.dot();
+        return delta.stream()
+                .anyMatch(item ->
+                        item instanceof Write write && write.version().dot().equals(dot));
+    }
+
+    private boolean tryEnd(Now now, Move move) {
+        if (peerTable.size() == 0) {
+            stopAsking(move);
+        } else if (move.isCopied || isGone(move.write)) {
+            end(move);
+            return true;
+        } else if (move.query == null) {
+            ask(now, move);
+        }
+        return false;
+    }
+
     /** Whether the value has expired or was shed. A peer sees a dead dot when it gets the successor or the removal. */
-    private boolean isGone(Dot target) {
-        return switch (map.dots().state(target)) {
+    private boolean isGone(Dot write) {
+        return switch (map.dots().state(write)) {
             case EXPIRED, UNKNOWN -> true;
             case LIVE, DEAD -> false;
         };
     }
 
     private void ask(Now now, Move move) {
-        CopyQuery query = new CopyQuery(move.target, false, Quorum.of(2), () -> move.isCopied = true);
+        CopyQuery query = new CopyQuery(move.write, false, Quorum.of(2), () -> move.isCopied = true);
         if (peerTable.size() > 0 && queries.begin(now, query)) {
             move.query = query;
         }
@@ -129,10 +247,9 @@ final class PendingMoves {
         }
     }
 
-    private void release(@Nullable Move move) {
-        if (move != null) {
-            stopAsking(move);
-            hasReleased = true;
-        }
+    private void end(Move move) {
+        stopAsking(move);
+        moveCount--;
+        hasReleased = true;
     }
 }

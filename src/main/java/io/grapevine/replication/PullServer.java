@@ -14,14 +14,16 @@ import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Answers {@link Pull} requests: says of each dot whether it is live, dead or unknown on this node, and sends the live entries.
  *
  * <p>"Unknown" never means dead. The size of an answer is bounded: dots for which there was no space get no answer, and the
- * client asks again. A tombstone that {@link PendingMoves} withholds is reported as unknown.
+ * client asks again. {@link PendingMoves} says how the source of a move is answered.
  */
 final class PullServer {
 
@@ -33,6 +35,11 @@ final class PullServer {
      * reader.
      */
     private static final int DOT_BYTES = Origin.BYTES + 16;
+    /** The source of a move shares a frame with its targets up to this size. Beyond it, they go in earlier frames. */
+    private static final int MAX_MOVE_BYTES = 4 << 20;
+
+    /** An entry as it is sent: as its edit if there is one, and otherwise whole. */
+    private record Outgoing(Entry entry, VersionedEntry version, @Nullable Edit edit, int bytes) {}
 
     private final OrMap map;
     private final RecentDots recentDots;
@@ -69,6 +76,8 @@ final class PullServer {
         private final int request;
         private final List<Dots> dots;
         private final List<Dot> have;
+        /** The key hashes of the targets of moves that this stream has carried. */
+        private final Set<Long> sentTargets = new HashSet<>();
         private int at;
         private int run;
         private long number;
@@ -97,24 +106,17 @@ final class PullServer {
                 Entry entry = entry(now, dot, byDatagram);
                 int size = DOT_BYTES;
                 if (entry != null && !(entry.isEmptied() && moves.withholds(entry.keyHash()))) {
-                    VersionedEntry version = entry.version(now);
-                    Edit edit = byDatagram ? null : replaced.edits().edit(map, entry, version, have);
-                    // To know the exact size of a large value, it would have to be written out.
-                    boolean isLarge = entry.largeValue() != null;
-                    int whole = edit != null ? WireSizes.of(edit) : isLarge ? version.wholeBytes() : WireSizes.of(version);
-                    boolean fits = !byDatagram || !isLarge && OVERHEAD_BYTES + whole <= limitBytes;
-                    size = fits ? whole : size;
+                    List<Outgoing> group = withTargets(now, entry, byDatagram);
+                    boolean fits = !byDatagram || OVERHEAD_BYTES + bytesOf(group) <= limitBytes
+                            && group.stream().allMatch(each -> each.entry.largeValue() == null);
+                    size = fits ? (int) bytesOf(group) : size;
                     if (bytes + size > limitBytes && bytes > OVERHEAD_BYTES) {
                         break;
                     }
-                    if (edit != null) {
-                        edits.add(edit);
-                        replaced.addFetched(now, entry);
-                    } else if (fits) {
-                        live.add(version);
-                        replaced.addFetched(now, entry);
-                    } else {
+                    if (!fits) {
                         large.add(dot);
+                    } else if (!add(now, entry, group, byDatagram, live, edits)) {
+                        break;
                     }
                 } else {
                     if (bytes + size > limitBytes) {
@@ -126,6 +128,55 @@ final class PullServer {
                 advance();
             }
             return new PullAnswer(request, live, dead.list(), unknown.list(), large.list(), isDone(), edits);
+        }
+
+        /** The entry, after the targets of its moves. If those are too large, only the first of them. */
+        private List<Outgoing> withTargets(Now now, Entry entry, boolean byDatagram) {
+            List<Outgoing> group = new ArrayList<>(1);
+            for (Entry target : moves.targetsOf(entry)) {
+                if (!sentTargets.contains(target.keyHash()) && !have.contains(target.dot())) {
+                    group.add(outgoing(now, target, byDatagram));
+                }
+            }
+            group.add(outgoing(now, entry, byDatagram));
+            return byDatagram || bytesOf(group) <= MAX_MOVE_BYTES ? group : group.subList(0, 1);
+        }
+
+        /** Adds a group to an answer. Returns whether it has included the requested entry. */
+        private boolean add(Now now, Entry requested, List<Outgoing> group, boolean byDatagram,
+                List<VersionedEntry> live, List<Edit> edits) {
+            for (Outgoing each : group) {
+                if (each.edit != null) {
+                    edits.add(each.edit);
+                } else {
+                    live.add(each.version);
+                }
+                replaced.addFetched(now, each.entry);
+                if (each.entry.keyHash() == requested.keyHash()) {
+                    moves.onFetched(now, requested.keyHash());
+                    return true;
+                } else if (!byDatagram) {
+                    sentTargets.add(each.entry.keyHash());
+                }
+            }
+            return false;
+        }
+
+        private Outgoing outgoing(Now now, Entry entry, boolean byDatagram) {
+            VersionedEntry version = entry.version(now);
+            Edit edit = byDatagram ? null : replaced.edits().edit(map, entry, version, have);
+            // To know the exact size of a large value, it would have to be written out.
+            int bytes = edit != null ? WireSizes.of(edit)
+                    : entry.largeValue() != null ? version.wholeBytes() : WireSizes.of(version);
+            return new Outgoing(entry, version, edit, bytes);
+        }
+
+        private static long bytesOf(List<Outgoing> group) {
+            long bytes = 0;
+            for (Outgoing each : group) {
+                bytes += each.bytes;
+            }
+            return bytes;
         }
 
         /**

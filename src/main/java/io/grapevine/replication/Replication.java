@@ -190,7 +190,7 @@ public final class Replication {
     }
 
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
-        DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge);
+        DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, moves);
         items.setReadsStablePatches(() -> readsStablePatches.test(peer));
         return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched, moves)
                 .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare))

@@ -58,7 +58,7 @@ final class Batch {
             Batch batch = new Batch(cluster, stories, findings);
             batch.start();
             batch.race();
-            batch.deliver();
+            cluster.reconnect(batch.delivery);
             batch.judge();
             List<Story> repeated =
                     batch.withoutLag.stream().mapToObj(stories::get).toList();
@@ -110,24 +110,10 @@ final class Batch {
             cluster.run(TURN_NANOS);
         }
         for (int index = 0; index < stories.size(); index++) {
-            for (int node = A; node <= B && !withoutLag.get(index); node++) {
+            for (int node = A; node < stories.get(index).writerCount() && !withoutLag.get(index); node++) {
                 findings.judgeAlone(stories.get(index), node, read(index, node));
             }
         }
-    }
-
-    private void deliver() {
-        switch (delivery) {
-            case A_FIRST, B_FIRST -> {
-                for (int node : delivery == Delivery.A_FIRST ? List.of(A, B) : List.of(B, A)) {
-                    cluster.connectOnly(node, C);
-                    cluster.run(20 * MILLI);
-                }
-            }
-            case REVERSED -> cluster.reverseHeldDatagrams();
-            case PARTITION -> cluster.run(15 * SECOND);
-        }
-        cluster.connectAll();
     }
 
     private void judge() {

@@ -90,7 +90,12 @@ final class Client {
 
     @Nullable
     CacheEntry get(String key) {
-        return cache.get(key.getBytes(UTF_8), cache.nanos());
+        return get(0, key);
+    }
+
+    @Nullable
+    CacheEntry get(int database, String key) {
+        return cache.get(ByteKeyCache.address(database, key.getBytes(UTF_8)), cache.nanos());
     }
 
     /** Reads a key so long after the race. Its deadline is rounded to seconds. */
@@ -143,7 +148,7 @@ final class Client {
         };
     }
 
-    private ServerReply command(String... words) {
+    ServerReply command(String... words) {
         if (port == null) {
             RedisService service =
                     new RedisService(cache, new Cluster(cache.driver(), true), "1.0.0", null, new ClientCounts());

@@ -1,11 +1,14 @@
 package io.grapevine.races;
 
+import com.google.common.collect.Lists;
 import io.grapevine.races.Story.Expiry;
 import io.grapevine.races.Story.Start;
 import io.grapevine.races.Story.Step;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 
 /**
  * The requests that race for one type of value. The number of stories grows with the power of their length, so longer
@@ -74,6 +77,26 @@ record Family(String name, String starts, String core, String common, String rar
                     Start start = new Start(known, expiry);
                     extend(start, List.of(), length, requests, visitor);
                 }
+            }
+        }
+    }
+
+    /** Visits each live start with one request at each of the three nodes. */
+    void forEachRaceOfThree(BiConsumer<Start, List<Step>> visitor) {
+        for (String names : ("," + starts).split(",", -1)) {
+            Start start = new Start(Requests.parse(names), Expiry.LIVE);
+            Value shown = start.valueAt(Story.A);
+            // The judge follows the separate TTLs of two created values, but not those of three.
+            List<Request> requests = Requests.parse(core + " " + common).stream()
+                    .filter(request -> isWorthTrying(request, shown, start, 3))
+                    .filter(request -> shown.exists() || !request.isChange() || request.ttl() == Request.Ttl.KEEP)
+                    .toList();
+            for (List<Request> race : Lists.cartesianProduct(Collections.nCopies(3, requests))) {
+                visitor.accept(
+                        start,
+                        IntStream.range(0, 3)
+                                .mapToObj(node -> new Step(Story.FIRST_STEP + node, node, race.get(node)))
+                                .toList());
             }
         }
     }

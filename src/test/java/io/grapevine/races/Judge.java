@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,49 +60,67 @@ final class Judge {
     }
 
     private final Story.Start start;
+    private final List<Side> sides;
+    private final List<Side> others;
     private final Side a;
     private final Side b;
     private final Map<Value, Basis> values = new LinkedHashMap<>();
 
     private Judge(Story story) {
         start = story.start();
-        a = Side.of(story, Story.A);
-        b = Side.of(story, Story.B);
+        sides = IntStream.range(0, story.writerCount())
+                .mapToObj(node -> Side.of(story, node))
+                .toList();
+        others = sides.stream().map(side -> side.othersIn(sides)).toList();
+        a = sides.get(Story.A);
+        b = sides.get(Story.B);
     }
 
     /** All possible results, those of a serial order first. */
     static List<Result> results(Story story) {
         Judge judge = new Judge(story);
-        judge.interleave(story.start().valueAt(Story.B), 0, 0, Basis.SERIAL_ORDER);
-        judge.addKeptTtls(judge.a, judge.b);
-        judge.addKeptTtls(judge.b, judge.a);
-        Rules rules = new Rules(judge.a, judge.b);
+        judge.interleave(story.start().valueAt(Story.B), new int[story.writerCount()], Basis.SERIAL_ORDER);
+        judge.sides.forEach(side -> judge.addKeptTtls(side, side.othersIn(judge.sides)));
+        Rules rules = new Rules(judge.sides);
         List<Result> results = new ArrayList<>();
         judge.values.forEach((value, basis) -> {
             String broken = rules.brokenBy(value);
             results.add(new Result(value.reading(), value.deadline(), Reading.MISSING, basis, broken));
-            judge.addSeparateTtls(value, broken, results);
+            if (story.writerCount() == 2) {
+                judge.addSeparateTtls(value, broken, results);
+            }
         });
         results.sort(Comparator.comparing(Result::basis));
         return results;
     }
 
-    private void interleave(Value value, int doneAtA, int doneAtB, Basis basis) {
-        if (doneAtA == a.calls().size() && doneAtB == b.calls().size()) {
+    /** @param done how many requests of each node have run */
+    private void interleave(Value value, int[] done, Basis basis) {
+        if (IntStream.range(0, done.length)
+                .allMatch(node -> done[node] == sides.get(node).calls().size())) {
             values.merge(value, basis, (one, other) -> one.compareTo(other) < 0 ? one : other);
             return;
         }
         // The deadline of an expiring value passes at some point before A writes.
         boolean expires = value.deadline() == Value.EXPIRING;
         if (expires) {
-            interleave(Value.MISSING, doneAtA, doneAtB, basis);
+            interleave(Value.MISSING, done, basis);
         }
-        if (doneAtA < a.calls().size()
-                && (!expires || a.calls().get(doneAtA).request().action() == Action.TOUCH)) {
-            apply(a.calls().get(doneAtA), value, b, basis, (next, why) -> interleave(next, doneAtA + 1, doneAtB, why));
-        }
-        if (doneAtB < b.calls().size()) {
-            apply(b.calls().get(doneAtB), value, a, basis, (next, why) -> interleave(next, doneAtA, doneAtB + 1, why));
+        for (int node = 0; node < done.length; node++) {
+            List<Call> calls = sides.get(node).calls();
+            if (done[node] < calls.size()
+                    && (!expires
+                            || node != Story.A
+                            || calls.get(done[node]).request().action() == Action.TOUCH)) {
+                int[] further = done.clone();
+                further[node]++;
+                apply(
+                        calls.get(done[node]),
+                        value,
+                        others.get(node),
+                        basis,
+                        (next, why) -> interleave(next, further, why));
+            }
         }
     }
 
@@ -122,6 +141,13 @@ final class Judge {
                 && value.beginning() < call.position()
                 && (other.hasPut(value) || isRenewedRival(value, call))) {
             next.accept(call.after(), Basis.EXCEPTION_A);
+        }
+        // A value can lose to one of another type, before a third value arrives with which it would have merged.
+        if (sides.size() > 2
+                && call.createsValue()
+                && request.hasWrongType(value)
+                && value.beginning() < call.position()) {
+            next.accept(call.after(), Basis.EXCEPTION_D);
         }
         if (request.isChange()
                 && call.before().type().isCollection()

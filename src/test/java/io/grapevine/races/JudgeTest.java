@@ -18,6 +18,8 @@ class JudgeTest {
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             add;     LIVE;         A.add B.add;            counter 1101
+            add;     LIVE;         A.add B.add C.add;      counter 11101
+            SADD;    LIVE;         A.DEL B.SADD C.SADD;    set [e3, e4]
             add;     LIVE;         A.del B.add;            counter 1000 | missing
             add;     LIVE;         A.number B.add;         counter 100 | counter 1100
             add;     LIVE;         A.touch B.add;          counter 1001 until 40

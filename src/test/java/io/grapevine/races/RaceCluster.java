@@ -92,6 +92,24 @@ final class RaceCluster implements AutoCloseable {
         connectOnly(0, 1, 2);
     }
 
+    /** Ends a {@link #disconnect}. */
+    void reconnect(Story.Delivery delivery) {
+        switch (delivery) {
+            case A_FIRST -> connectInTurn(Story.A, Story.B);
+            case B_FIRST -> connectInTurn(Story.B, Story.A);
+            case REVERSED -> reverseHeldDatagrams();
+            case PARTITION -> run(15 * SECOND);
+        }
+        connectAll();
+    }
+
+    private void connectInTurn(int... nodes) {
+        for (int node : nodes) {
+            connectOnly(node, Story.C);
+            run(20 * MILLI);
+        }
+    }
+
     void reverseHeldDatagrams() {
         List<Message> datagrams =
                 new ArrayList<>(held.stream().filter(Message::isDatagram).toList());

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,12 +18,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * One or two requests at each of two nodes give a result that the {@link Judge} allows, on all three nodes and also
- * after each TTL has passed.
+ * One or two requests at each of two nodes, or one at each of three, give a result that the {@link Judge} allows, on
+ * all nodes and also after each TTL has passed.
  *
  * <p>A story has 24 variants: four deliveries, rising or falling TTLs, and three nodes that can write its start. The
- * long form runs all of them. CI runs every pair with each delivery, and every longer story in one variant. The short
- * form runs every pair in one variant, and a sample of the longer stories.
+ * long form runs all of them. CI runs every pair with each delivery, every longer story of two writers in one
+ * variant, and a third of those of three. The short form runs every pair in one variant, and a sample of the rest.
  *
  * <p>In a report, {@code counter: add:ttl; A.del B.add} is a family, a start, and the {@link Requests} in the order of
  * their timestamps. Those of the start have the positions 0 and 1, and the others 2 to 5. Request n writes the element
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <ul>
  *   <li>{@code -Draces.family=counter,hash} selects {@link Family families}.
- *   <li>{@code -Draces.length=2} limits the number of concurrent requests.
+ *   <li>{@code -Draces.length=2} limits the number of concurrent requests at two nodes.
  *   <li>{@code -Draces.story='add:ttl; A.del B.add;'} runs all variants of the stories that contain this pattern.
  *   <li>{@code -Draces.show=10} prints so many stories for each kind of finding.
  * </ul>
@@ -73,26 +74,29 @@ class RaceLaws {
     private static List<Story> stories(Family family) {
         List<Story> stories = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(TestSize.seed(1));
+        BiConsumer<Start, List<Step>> addVariants = (start, steps) -> {
+            int first = random.nextInt(VARIANTS);
+            int count = variantCount(steps, random);
+            if (!FILTER.pattern().isEmpty()) {
+                count = FILTER.matcher(variant(family, start, steps, 0).plot()).find() ? VARIANTS : 0;
+            }
+            for (int number = first; number < first + count; number++) {
+                stories.add(variant(family, start, steps, number));
+            }
+        };
         for (int length = 2; length <= Integer.getInteger("races.length", 4); length++) {
-            family.forEachRace(length, (start, steps) -> {
-                int first = random.nextInt(VARIANTS);
-                int count = variantCount(steps.size(), random);
-                if (!FILTER.pattern().isEmpty()) {
-                    count = FILTER.matcher(variant(family, start, steps, 0).plot())
-                                    .find()
-                            ? VARIANTS
-                            : 0;
-                }
-                for (int number = first; number < first + count; number++) {
-                    stories.add(variant(family, start, steps, number));
-                }
-            });
+            family.forEachRace(length, addVariants);
         }
+        family.forEachRaceOfThree(addVariants);
         return stories;
     }
 
-    private static int variantCount(int length, SplittableRandom random) {
-        return length == 2
+    private static int variantCount(List<Step> steps, SplittableRandom random) {
+        if (steps.get(steps.size() - 1).node() == Story.C) {
+            int lot = random.nextInt(30);
+            return TestSize.of(lot == 0 ? 1 : 0, lot < 10 ? 1 : 0, VARIANTS);
+        }
+        return steps.size() == 2
                 ? TestSize.of(1, DELIVERIES.size(), VARIANTS)
                 : TestSize.of(random.nextInt(30) == 0 ? 1 : 0, 1, VARIANTS);
     }

@@ -5,6 +5,7 @@ import io.grapevine.races.Side.Call;
 import io.grapevine.races.Value.Element;
 import io.grapevine.races.Value.ValueType;
 import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -12,17 +13,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the rules for concurrent requests promise beyond a serial order, which would let any write lose to a DELETE. A
  * removal may cancel a concurrent write only if that has an earlier timestamp.
+ *
+ * @param b the requests at all nodes but A
  */
-record Rules(Side a, Side b) {
+record Rules(List<Side> sides, Side a, Side b) {
+
+    Rules(List<Side> sides) {
+        this(sides, sides.get(Story.A), sides.get(Story.A).othersIn(sides));
+    }
 
     /** The rule that this result of the race breaks; null if there is none. */
     @Nullable
     String brokenBy(Value result) {
-        if (losesNewValue(a, b, result) || losesNewValue(b, a, result)) {
+        if (sides.stream().anyMatch(own -> losesNewValue(own, own.othersIn(sides), result))) {
             return "a new value loses to a change or an earlier request";
         } else if (inheritsExpiredContent(result)) {
             return "a successor has the content of the expired value";
-        } else if (losesElement(a, b, result) || losesElement(b, a, result)) {
+        } else if (sides.stream().anyMatch(own -> losesElement(own, own.othersIn(sides), result))) {
             return "an element is lost to an earlier removal";
         } else if (losesLatestTtl(result)) {
             return "the TTL is not that of the latest request that set one";
@@ -31,14 +38,14 @@ record Rules(Side a, Side b) {
     }
 
     /** No change and no earlier DELETE displaces a PUT, and the later beginning wins. */
-    private static boolean losesNewValue(Side own, Side other, Value result) {
+    private boolean losesNewValue(Side own, Side other, Value result) {
         Value value = own.last();
         boolean isPut = own.hasPut(value);
         if (value.beginning() < Story.FIRST_STEP
                 || value.deadline() == Value.EXPIRING
                 || other.any(call -> call.position() > value.beginning() && mayDisplace(call, value, isPut))
                 // Exception A lets an earlier PUT lose, but does not demand it.
-                || !isPut && other.hasPut(other.last())) {
+                || !isPut && sides.stream().anyMatch(side -> side.hasPut(side.last()))) {
             return false;
         }
         return result.type() != value.type()

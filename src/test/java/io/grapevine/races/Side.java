@@ -37,6 +37,14 @@ record Side(List<Call> calls) {
         return new Side(calls);
     }
 
+    /** The requests at all other nodes. */
+    Side othersIn(List<Side> sides) {
+        return new Side(sides.stream()
+                .filter(side -> !side.equals(this))
+                .flatMap(side -> side.calls.stream())
+                .toList());
+    }
+
     Value last() {
         return calls.get(calls.size() - 1).after;
     }

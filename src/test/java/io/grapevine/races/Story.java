@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Concurrent requests for one key at the nodes A and B, neither of which hears of the other's.
+ * Concurrent requests for one key at the nodes A and B, or at all three. None of them hears of the others' requests.
  *
  * @param steps in the order of their timestamps
  * @param ttlsRise whether later requests have longer TTLs
@@ -75,6 +75,10 @@ record Story(String family, Start start, List<Step> steps, Delivery delivery, bo
     int deadline(Step step) {
         int index = step.position - FIRST_STEP;
         return DEADLINES.get(ttlsRise ? index : DEADLINES.size() - 1 - index);
+    }
+
+    int writerCount() {
+        return steps.get(steps.size() - 1).node == C ? 3 : 2;
     }
 
     /** The story without its variant. */

@@ -27,7 +27,7 @@ final class EvictedPartsTest {
         Entry entry = requireNonNull(writer.put("key", new byte[1_500], VersionedEntry.FOREVER).entry());
         Part whole = new Part(entry.dot(), entry.timestamp(), 0, VersionedEntry.FOREVER, entry.block().length, 0, Slice.of(entry.block()), List.of(old.dot()),
                 0);
-        List<Part> parts = new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge).cut(whole);
+        List<Part> parts = new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge, writer.moves).cut(whole);
 
         reader.intake.onItem(NOW, writer.address, parts.get(0));
         if (isFoundByExchange) {

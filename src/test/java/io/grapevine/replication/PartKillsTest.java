@@ -61,6 +61,7 @@ final class PartKillsTest {
                 Slice.of(entry.block()),
                 List.of(kill),
                 0);
-        return new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge).cut(whole);
+        return new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge, writer.moves)
+                .cut(whole);
     }
 }

@@ -53,7 +53,7 @@ final class Side {
     final StreamServer serving;
     final DigestServer comparing;
     final TouchRepair touches;
-    private final PendingMoves moves;
+    final PendingMoves moves;
     private final int payloadBytes;
     private long lastStream = -1;
 
@@ -114,7 +114,7 @@ final class Side {
 
     DeltaQueue deltaQueue(Origin to) {
         return new DeltaQueue(to, 7, payloadBytes, map, counters, overallRtt,
-                new DeltaItems(payloadBytes, map, replaced, replacedLarge),
+                new DeltaItems(payloadBytes, map, replaced, replacedLarge, moves),
                 new FetchedEntries(new CopyQueries(peerTable), peerTable), moves);
     }
 

@@ -68,7 +68,7 @@ final class WaitingChangesTest {
     private List<Part> parts(Entry entry) {
         Part whole = new Part(entry.dot(), entry.timestamp(), entry.touch(), entry.leftNanos(NOW.nanos()),
                 entry.block().length, 0, Slice.of(entry.block()), List.of(), 0);
-        return new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge)
+        return new DeltaItems(Side.PAYLOAD_BYTES, writer.map, writer.replaced, writer.replacedLarge, writer.moves)
                 .cut(whole);
     }
 

@@ -1,5 +1,6 @@
 package io.grapevine.redis.values;
 
+import io.grapevine.cache.RedisSupport;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.AtomicSteps;
 import io.grapevine.redis.resp.Arguments;
@@ -109,6 +110,7 @@ public final class ListEntries {
                 // If this is refused, nothing has changed.
                 push(onWrite, to, toSide, List.of(element), true);
                 pop(onWrite, from, fromSide, 1);
+                RedisSupport.onMoved(values.cache(), from, to);
             }
             return element;
         });

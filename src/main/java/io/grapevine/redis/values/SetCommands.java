@@ -5,6 +5,7 @@ import static io.grapevine.redis.command.CommandFlag.FAST;
 import static io.grapevine.redis.command.CommandFlag.POPS;
 
 import io.grapevine.base.Slice;
+import io.grapevine.cache.RedisSupport;
 import io.grapevine.cache.WriteBatch;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WrittenEntry;
@@ -120,6 +121,7 @@ final class SetCommands {
                     sets.values().change(client, to, SetValue.EMPTY, (set, write) -> set.add(write, element));
                 }
                 sets.values().change(client, from, SetValue.EMPTY, (set, write) -> set.remove(write, element));
+                RedisSupport.onMoved(sets.cache(), from, to);
             }
             return isThere;
         }));

@@ -133,9 +133,10 @@ public final class SwapCommand {
             byte[] inSecond = ByteKeyCache.address(second, key);
             put(client, inSecond, pair.first);
             put(client, inFirst, pair.second);
-            if (pair.second == null) {
+            if (pair.first != null) {
                 RedisSupport.onMoved(entries.cache(), inFirst, inSecond);
-            } else if (pair.first == null) {
+            }
+            if (pair.second != null) {
                 RedisSupport.onMoved(entries.cache(), inSecond, inFirst);
             }
         });
@@ -169,7 +170,7 @@ public final class SwapCommand {
 
     private void put(Client client, byte[] address, @Nullable CacheEntry entry) {
         if (entry == null) {
-            entries.remove(client, address);
+            entries.take(client, address);
         } else {
             values.copy(client, address, entry);
         }

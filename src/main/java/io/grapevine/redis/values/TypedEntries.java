@@ -130,7 +130,7 @@ public final class TypedEntries {
         }
     }
 
-    /** As {@link #copy}, and removes the other key. */
+    /** As {@link #copy}, and removes what was copied. Concurrent writes of other nodes stay under the old name. */
     void move(Client client, byte[] from, byte[] to, CacheEntry entry) {
         TypedValue value = entry.typedValue();
         if (value == null) {
@@ -141,7 +141,7 @@ public final class TypedEntries {
             }
             write(Entries.writesOf(client), () -> values.move(from, to, value, entry.ttlNanos()));
         }
-        entries.remove(client, from);
+        entries.take(client, from);
         RedisSupport.onMoved(cache(), from, to);
     }
 

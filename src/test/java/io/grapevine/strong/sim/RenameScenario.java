@@ -7,18 +7,23 @@ import static io.grapevine.strong.sim.Stories.node;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.Slow;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A merged value that node 1 renames outlives that node, under its old name or its new one. */
+/** A merged value or element that node 1 moves outlives that node, under its old name or its new one. */
 @Slow
 final class RenameScenario {
 
@@ -33,6 +38,7 @@ final class RenameScenario {
                 "MOVE a 1",
                 "SWAPDB 0 1",
                 "RENAME a b;DEL a",
+                "RENAME a b;SET a new;DEL a",
                 "MULTI;RENAME a b;RENAME b c;EXEC",
                 "EVAL redis.call('RENAME',KEYS[1],KEYS[2]) 2 a b"
             })
@@ -108,6 +114,74 @@ final class RenameScenario {
             assertThat(call(run, 2, "EXISTS 1 2200")).isEqualTo(":0");
             assertThat(call(run, 2, "EXISTS -1 -2200")).isEqualTo(":2");
         });
+    }
+
+    static Stream<Arguments> elementMoves() {
+        return Stream.of(
+                        "LMOVE a b LEFT RIGHT",
+                        "BLMOVE a b LEFT RIGHT 0",
+                        "LMOVE a b LEFT RIGHT;RPUSH a new",
+                        "LMOVE a b LEFT RIGHT;LMOVE a c LEFT RIGHT",
+                        "LMOVE a b LEFT RIGHT;RPOPLPUSH b c",
+                        "LMOVE a b LEFT RIGHT;LMOVE b a LEFT RIGHT",
+                        "RENAME a c;RPUSH a new",
+                        "RENAME a c;RENAME b a;RENAME c b",
+                        "SMOVE a b $moved",
+                        "SMOVE a b $moved;SMOVE b a other")
+                // The source ends as a tombstone, a small value or a tree.
+                .flatMap(commands -> Stream.of(0, 2, 200).map(restCount -> Arguments.of(commands, restCount)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("elementMoves")
+    void theSurvivorsKeepEveryElement(String commands, int restCount) {
+        withElements(commands, LARGE, restCount, (run, transaction) -> {
+            List<String> before = elements(run, 2);
+            blockStreams(run);
+            send(run, transaction);
+            run.simulator.run(5 * SECOND);
+            run.faults.powerOff(node(run, 1));
+            run.simulator.run(2 * SECOND);
+
+            assertThat(elements(run, 2)).containsAll(before);
+            assertThat(elements(run, 3)).containsAll(before);
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("elementMoves")
+    void aMoveOfElementsIsQuickAndAllNodesThenShowIt(String commands, int restCount) {
+        for (String moved : List.of("small", LARGE)) {
+            withElements(commands, moved, restCount, (run, transaction) -> {
+                long startNanos = run.simulator.nanos();
+                send(run, transaction);
+
+                assertThat(run.simulator.nanos() - startNanos).isLessThan(90 * MILLI);
+                assertThat(elements(run, 2)).isEqualTo(elements(run, 3)).isEqualTo(elements(run, 1));
+            });
+        }
+    }
+
+    private static void withElements(String commands, String moved, int restCount, BiConsumer<Run, String> steps) {
+        Stories.simulate(3, true, run -> {
+            run.cluster.cacheBytes = 64 << 20;
+            Stories.start(run);
+            String add = commands.startsWith("SMOVE") ? "SADD" : "RPUSH";
+            String rest = IntStream.range(0, restCount).mapToObj(i -> " " + i).collect(joining());
+            call(run, 2, add + " a " + moved + rest);
+            call(run, 2, add + " b other" + rest.replace(" ", " -"));
+            run.await("the nodes differ", () -> areEqual(run), run.cluster::describe);
+            steps.accept(run, "MULTI;" + commands.replace("$moved", moved) + ";EXEC");
+        });
+    }
+
+    private static List<String> elements(Run run, int number) {
+        ByteKeyCache cache = node(run, number).cache();
+        return Stream.of("a", "b", "c")
+                .flatMap(key -> Stream.ofNullable(cache.peek(key.getBytes(StandardCharsets.UTF_8), cache.nanos())))
+                .flatMap(entry -> Stream.of(entry.text().split("[\\[\\],]", -1)))
+                .map(element -> element.length() > LARGE.length() ? "large" : element)
+                .toList();
     }
 
     /** The removal of a string is a dead dot, and that of a hash is a tombstone. */
