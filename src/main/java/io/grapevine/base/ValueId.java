@@ -8,7 +8,7 @@ import java.util.stream.Stream;
  * Names the value that a version of a key belongs to (docs/CONCEPTS.md, "Concurrent requests").
  *
  * <p>A value begins with a put, or with a change that finds the key missing, and is named by the timestamp of that
- * write. All later versions carry the name along, together with what the value has replaced.
+ * write, which a stale node backdates. All later versions carry the name along, with what the value has replaced.
  *
  * @param beginnings in ascending order. A version has several if it has merged values that were created concurrently
  * @param run the lower half of the origin that made the first beginning, which tells a put from another value
@@ -56,6 +56,14 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
      */
     public boolean endsByTouchOf(ValueId ended, long touch) {
         return isSameValue(ended) && (isExclusive || began() <= Math.max(ended.began(), touch));
+    }
+
+    /**
+     * What stays ended when this value has expired. The timestamp just before a put is left free for a successor that a
+     * stale node creates: it has to lose to the put if that was renewed, and to remain otherwise.
+     */
+    public long predecessorsUntil() {
+        return isExclusive ? Math.min(endedUntil, began() - 2) : endedUntil;
     }
 
     public boolean ends(ValueId other) {

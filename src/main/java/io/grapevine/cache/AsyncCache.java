@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The non-blocking form of a {@link TypedCache}. A write to a merged key is applied locally when its method returns, and one to a strong key when
  * the leader has committed it. Writes to the same key take effect in the order of the calls. A future completes when the other nodes show the write
- * too. Safe for use by any thread.
+ * too. Safe for use by any thread. If the node has to catch up, a write that depends on the current value blocks its
+ * caller for a moment, except on an event loop.
  *
  * @param <V> the type of the values
  */

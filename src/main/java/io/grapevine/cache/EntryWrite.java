@@ -140,6 +140,16 @@ public final class EntryWrite {
         return patch == null ? value.length : patch.source().length();
     }
 
+    /** Whether it is a patch or an addition. */
+    public boolean isChange() {
+        return kind == Kind.PATCH || kind == Kind.INCREMENT || kind == Kind.BOUNDED_INCREMENT;
+    }
+
+    boolean dependsOnValue() {
+        return kind != Kind.PUT && kind != Kind.REMOVE || options.precondition() != Precondition.NONE
+                || options.ttlNanos() == WriteOptions.KEEP_TTL;
+    }
+
     /** Whether its precondition depends only on the presence of the key, so that another node can evaluate it. */
     boolean hasPlainPrecondition() {
         Precondition condition = options.precondition();

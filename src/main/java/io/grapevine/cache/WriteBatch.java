@@ -270,7 +270,7 @@ public final class WriteBatch {
             writer = edited.isStrong() ? StrongDelegate.ORIGIN : node.map().self();
             return edited.block();
         } else if (block == null || EntryBlock.keyLength(block) > TypedValues.MAX_KEY_BYTES
-                || !node.typedWrites().names().isUnused(keyHash)
+                || !node.typedWrites().names().isUnused(now, keyHash)
                 || node.staging().takes(block) && node.staging().has(key())) {
             return null;
         }

@@ -26,6 +26,7 @@ public final class WriteRouter {
     private final ByteKeyCache cache;
     private final KeyOwners owners;
     private final ReplyGate gate;
+    private final StaleChanges staleChanges;
     private final KeyQueues queues = new KeyQueues(Completer.EXECUTOR);
 
     /** What a caller wants done to one key. */
@@ -55,6 +56,11 @@ public final class WriteRouter {
         this.cache = cache;
         this.owners = cache.owners();
         this.gate = new ReplyGate(cache.driver, cache.settings().syncWrites());
+        this.staleChanges = new StaleChanges(cache);
+    }
+
+    public StaleChanges staleChanges() {
+        return staleChanges;
     }
 
     /** Decides when the replies to writes may leave. */
@@ -209,6 +215,7 @@ public final class WriteRouter {
 
     /** As {@link #submitInOrder}. The result completes when the other nodes show the write too, and can keep up. */
     CompletableFuture<WriteResult> submitSynced(Task task) {
+        admit(task.address(), task.blindWrite());
         if (isOfLeader(task.address())) {
             return submitInOrder(task).thenCompose(result -> whenShown(result, Completer.EXECUTOR));
         }
@@ -237,6 +244,7 @@ public final class WriteRouter {
      */
     public WriteResult write(EntryWrite write) {
         awaitPrefixes();
+        admit(write.address, write);
         WriteResult result = tryHere(write);
         return result != null ? result : await(single(write));
     }
@@ -244,8 +252,16 @@ public final class WriteRouter {
     /** As {@link #write}. */
     WriteResult run(Task task) {
         awaitPrefixes();
+        admit(task.address(), task.blindWrite());
         WriteResult result = task.tryHere();
         return result != null ? result : await(task);
+    }
+
+    /** @param write null if a function or a precondition decides what is written */
+    private void admit(byte[] address, @Nullable EntryWrite write) {
+        if (write == null || write.dependsOnValue()) {
+            staleChanges.admit(address, write != null && write.isChange());
+        }
     }
 
     /** Lets a thread that may block wait until a node that has just started knows the strong prefixes. */

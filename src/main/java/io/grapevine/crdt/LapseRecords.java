@@ -2,6 +2,7 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.OpenAddressingIndex;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ValueId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LapseRecords {
 
-    /** The lowest limit. A record takes about 80 bytes. */
+    /** The lowest limit. A record takes about 90 bytes. */
     static final int MIN_LIMIT = 16_384;
     /** The key hash of a record from a snapshot or a peer. */
     private static final long NO_KEY = 0;
@@ -27,6 +28,9 @@ final class LapseRecords {
         final long keyHash;
         final long timestamp;
         final byte typeLetter;
+        /** As in the {@link ValueId} of the entry. */
+        long began;
+        boolean isExclusive;
         long touch;
         @Nullable Lapse older;
         @Nullable Lapse newer;
@@ -63,9 +67,12 @@ final class LapseRecords {
         limit = Math.max(MIN_LIMIT, count);
     }
 
-    void add(Entry entry) {
+    void add(Entry entry, ValueId id) {
         remove(entry.dot());
-        add(new Lapse(entry.dot(), entry.keyHash(), entry.timestamp(), entry.typeLetter(), entry.touch()));
+        Lapse lapse = new Lapse(entry.dot(), entry.keyHash(), entry.timestamp(), entry.typeLetter(), entry.touch());
+        lapse.began = id.began();
+        lapse.isExclusive = id.isExclusive();
+        add(lapse);
     }
 
     private void add(Lapse lapse) {

@@ -138,14 +138,14 @@ public final class LapsedDots {
     }
 
     /** Takes the dot from an expired entry that is about to be freed. */
-    void add(Entry expired) {
+    void add(Entry expired, ValueOrder values) {
         if (!isEnabled) {
             origins.markDead(expired);
             return;
         }
         origins.markUnknown(expired);
         stages.add(expired.dot());
-        records.add(expired);
+        records.add(expired, values.idOf(expired));
         publishCount();
     }
 

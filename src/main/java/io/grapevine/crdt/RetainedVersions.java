@@ -183,7 +183,7 @@ public final class RetainedVersions {
     }
 
     private void lapse(Entry entry) {
-        origins.lapsed().add(entry);
+        origins.lapsed().add(entry, values);
         slots.free(entry);
     }
 

@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.ValueId;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
@@ -185,6 +186,12 @@ public final class TypedEntries {
                 .toList();
         ids.forEach(map.hlc()::observe);
         return ids;
+    }
+
+    /** Of the expired values of a key that another node may have renewed, the one that began last; null for none. */
+    public @Nullable ValueId lastExpired(Now now, Key key) {
+        siblings.expireDue(now, key);
+        return entries.lastExpired(key);
     }
 
     /** The highest timestamp among the expired entries of a key; 0 if it has none. */

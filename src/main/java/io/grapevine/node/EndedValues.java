@@ -86,7 +86,7 @@ public final class EndedValues {
             onRemoved(entry);
         } else if (successor == null) {
             if (cause != RemovalCause.EVICTED || mayBeHeldByAbsent(entry)) {
-                supersede(entry, map.values().idOf(entry).endedUntil());
+                supersede(entry, map.values().idOf(entry).predecessorsUntil());
             }
         } else if (successor.typeLetter() != entry.typeLetter()) {
             if (isLaterValue(successor, entry)) {

@@ -68,6 +68,7 @@ public final class Node {
     private final ClientWrites writes;
     private final MemoryGuard memory;
     private final TypedWrites typedWrites;
+    private final StaleBeginnings beginnings;
     private final TypedUpkeep upkeep;
     private final RemovalRetention retention;
     private final MessageRouter router;
@@ -103,7 +104,8 @@ public final class Node {
         staleness = new StalenessCheck(parts, lifecycle);
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
-        typedWrites = new TypedWrites(parts, writes);
+        beginnings = new StaleBeginnings(parts.map, staleness, now);
+        typedWrites = new TypedWrites(parts, writes, beginnings);
         upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
         retention = new RemovalRetention(parts, now);
         router = new MessageRouter(this, parts);
@@ -290,6 +292,7 @@ public final class Node {
         upkeep.onWakeup(now);
         membership.onWakeup(now);
         replication.onWakeup(now);
+        beginnings.onWakeup(now);
         parts.paths.onWakeup(now);
         parts.memoryNotices.check(events::add);
         afterInput(now);

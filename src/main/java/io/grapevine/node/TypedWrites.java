@@ -31,7 +31,7 @@ public final class TypedWrites {
     private final ClusterClock clock;
     private final ValueNames names;
 
-    TypedWrites(NodeParts parts, ClientWrites writes) {
+    TypedWrites(NodeParts parts, ClientWrites writes, StaleBeginnings beginnings) {
         this.map = parts.map;
         this.seams = parts.seams;
         this.replication = parts.replication;
@@ -39,7 +39,7 @@ public final class TypedWrites {
         this.memory = parts.memoryGuard;
         this.compaction = new CompactionCheck(parts);
         this.clock = parts.clock;
-        this.names = new ValueNames(map, parts.endedValues);
+        this.names = new ValueNames(map, parts.endedValues, beginnings);
     }
 
     public ValueNames names() {

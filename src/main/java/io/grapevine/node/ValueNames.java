@@ -16,15 +16,17 @@ public final class ValueNames {
 
     private final OrMap map;
     private final EndedValues ended;
+    private final StaleBeginnings stale;
 
-    public ValueNames(OrMap map, EndedValues ended) {
+    ValueNames(OrMap map, EndedValues ended, StaleBeginnings stale) {
         this.map = map;
         this.ended = ended;
+        this.stale = stale;
     }
 
-    /** Whether a new value of this key would follow no other one, and so is named by its first write alone. */
-    public boolean isUnused(long keyHash) {
-        return map.typed().isNew(keyHash) && ended.endedUntil(keyHash) == 0;
+    /** Whether a new value of this key would surely follow no other one, and so is named by its first write alone. */
+    public boolean isUnused(Now now, long keyHash) {
+        return map.typed().isNew(keyHash) && ended.endedUntil(keyHash) == 0 && !stale.isStale(now);
     }
 
     /**
@@ -40,10 +42,11 @@ public final class ValueNames {
         if (shown.isEmpty() ? isPut : shown.get(0).isLocal()) {
             return value.named(ValueId.ofPut(write.timestamp(), write.origin()));
         } else if (shown.isEmpty()) {
+            List<Long> expiredTtls = map.typed().expiredTtls(now, key);
             // A tombstone that the change has merged may be staged, and so in no record yet.
             long endedUntil = Math.max(ended.endedUntil(key.hash()), value.endedUntil());
-            return value.named(
-                    ValueId.ofChange(write.timestamp(), endedUntil, map.typed().expiredTtls(now, key)));
+            long began = stale.beginning(now, key, write.timestamp(), endedUntil);
+            return value.named(ValueId.ofChange(began, endedUntil, expiredTtls));
         }
         return isPut ? value.named(idOf(shown).overwrittenAt(write.timestamp())) : continued(shown, value);
     }

@@ -135,7 +135,8 @@ final class DeltaItems {
         if (needsTargets) {
             // The removed dots die only when the announced entry arrives.
             change.removed = List.of();
-        } else if (entry != null && change.isRemoval() && !entry.hasKey(change.key) && entry.origin().equals(map.self())) {
+        } else if (entry != null && change.isRemoval() && !entry.hasKey(change.key)
+                && entry.origin().equals(map.self())) {
             // The new value has a change of its own. As its kills, these dots would count as overwritten.
             entry = null;
         }

@@ -12,8 +12,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values and elements that this node has moved from a source key to a target key, and that no peer has under the
- * target yet. Until one has, no peer gets the source without the target: a crash of this node would lose what was moved.
+ * target yet. Until one has, no peer gets the source without the target: a crash here would lose what was moved.
  *
  * <pre>
  * the source                                   its delta        a pull of it
@@ -177,7 +177,7 @@ final class PendingMoves {
 
     private Targets targets(Source source) {
         List<Entry> versions = new ArrayList<>();
-        Set<Long> visited = new HashSet<>();
+        Set<Long> visited = new LinkedHashSet<>();
         Deque<Move> open = new ArrayDeque<>(source.moves.values());
         while (!open.isEmpty()) {
             Key target = open.remove().target;

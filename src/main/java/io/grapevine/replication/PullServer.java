@@ -14,7 +14,7 @@ import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +77,7 @@ final class PullServer {
         private final List<Dots> dots;
         private final List<Dot> have;
         /** The key hashes of the targets of moves that this stream has carried. */
-        private final Set<Long> sentTargets = new HashSet<>();
+        private final Set<Long> sentTargets = new LinkedHashSet<>();
         private int at;
         private int run;
         private long number;

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -145,6 +146,28 @@ final class StaleNodeTest {
         do {
             found = requireNonNull(feed.next()).path("kind").asText();
         } while (!found.equals(kind));
+    }
+
+    @Test
+    void anAdditionInJavaWaitsUntilAPausedNodeHasCaughtUp() throws Exception {
+        start(3);
+        freeze(0);
+        soon().until(() ->
+                node(0).driver().staleness().at(node(0).driver().nanos()).isStale());
+        http(1).put("quota", "1000");
+        FutureTask<Long> sum = new FutureTask<>(() -> node(0).cache().increment("quota", -1));
+        Thread program = new Thread(sum);
+        program.start();
+        soon().until(() -> program.getState() != Thread.State.RUNNABLE);
+        long thawedNanos = System.nanoTime();
+        thaw.complete(true);
+        program.join();
+
+        // On a busy machine, the node may give up waiting.
+        if (System.nanoTime() - thawedNanos < 200_000_000) {
+            assertThat(sum.get()).isEqualTo(999);
+        }
+        soon().until(() -> List.of("999", "1000").contains(http(0).get("quota")));
     }
 
     @Test

@@ -72,6 +72,15 @@ final class RaceCluster implements AutoCloseable {
         latencyNanos = oneWayNanos;
     }
 
+    /** Makes a node hold a lease for the next minute, as a request does. */
+    void keepLease(int node) {
+        members.get(node).driver.run((core, now) -> core.staleness().onRequest(now));
+    }
+
+    void setClockAhead(int node, long aheadNanos) {
+        members.get(node).clockAheadNanos = aheadNanos;
+    }
+
     /** Cuts all links. Their messages are lost, or wait until the link is connected again. */
     void disconnect(boolean loses) {
         losesMessages = loses;
@@ -177,11 +186,13 @@ final class RaceCluster implements AutoCloseable {
         final NodeDriver driver;
         final Client client;
         long wakeupNanos;
+        long clockAheadNanos;
         boolean isConnected = true;
 
         Member(int index, SplittableRandom random) {
             address = new Address("10.0.0." + (index + 1), 7946);
-            NodeClock clock = new NodeClock(() -> nanos, () -> LoneNode.START_WALL_MILLIS + nanos / MILLI, () -> -1);
+            NodeClock clock = new NodeClock(
+                    () -> nanos, () -> LoneNode.START_WALL_MILLIS + (nanos + clockAheadNanos) / MILLI, () -> -1);
             Node node = new Node(SimulatedCluster.settings("node-" + index, address), random, clock.now());
             driver = new NodeDriver(StrongNode.attach(node), clock);
             client = new Client(driver);

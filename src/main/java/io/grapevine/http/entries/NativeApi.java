@@ -6,6 +6,7 @@ import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.PlainJson;
 import io.grapevine.cache.Precondition;
+import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.config.Durations;
@@ -206,7 +207,11 @@ public final class NativeApi {
         if (exchange.isLoading() && needsMissingEntry(cache, write) && exchange.refuseIfLoading()) {
             return;
         }
-        if (asked == null) {
+        // A request with a session token fetches what its client has written.
+        boolean hasSession = asked != null && asked.session() != null;
+        if (write.isChange() && !hasSession && cache.router().staleChanges().refuses(write.address)) {
+            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, StaleChanges.REFUSAL);
+        } else if (asked == null) {
             exchange.writeInBatch(owner, write, answer);
         } else {
             consistent.write(exchange, asked, owner, write, answer);

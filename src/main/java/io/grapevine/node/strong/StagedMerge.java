@@ -30,11 +30,11 @@ final class StagedMerge {
     private final EndedValues endedValues;
     private final ValueNames names;
 
-    StagedMerge(OrMap map, StagedEntries entries, EndedValues endedValues) {
+    StagedMerge(OrMap map, StagedEntries entries, EndedValues endedValues, ValueNames names) {
         this.map = map;
         this.entries = entries;
         this.endedValues = endedValues;
-        this.names = new ValueNames(map, endedValues);
+        this.names = names;
     }
 
     /**

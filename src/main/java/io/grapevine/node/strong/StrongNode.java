@@ -25,7 +25,9 @@ public final class StrongNode implements StrongHooks {
 
     /** To be called once, before anything else uses the node. Returns the node. */
     public static Node attach(Node node) {
-        node.attach(new StrongNode(node), new WriteStaging(node.staging()));
+        node.attach(
+                new StrongNode(node),
+                new WriteStaging(node.staging(), node.typedWrites().names()));
         return node;
     }
 

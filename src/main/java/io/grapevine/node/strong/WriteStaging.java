@@ -8,6 +8,7 @@ import io.grapevine.crdt.StagedEntries;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
 import io.grapevine.node.TypedCopies;
+import io.grapevine.node.ValueNames;
 import io.grapevine.node.WriteTarget;
 import io.grapevine.node.strong.StagedWrite.OfKey;
 import io.grapevine.replication.SyncWait;
@@ -57,10 +58,10 @@ public final class WriteStaging extends WriteTarget {
     private Supplier<@Nullable String> caller = () -> null;
     private BiConsumer<@Nullable String, Runnable> asCaller = (name, write) -> write.run();
 
-    WriteStaging(WriteTarget direct) {
+    WriteStaging(WriteTarget direct, ValueNames names) {
         super(direct);
         this.entries = new StagedEntries(map);
-        this.merge = new StagedMerge(map, entries, endedValues);
+        this.merge = new StagedMerge(map, entries, endedValues, names);
     }
 
     /** That of a node to which {@link StrongNode#attach} has attached one. */

@@ -47,6 +47,7 @@ public final class Gate {
     private final CommandWatch watch;
     private final Runnable afterEach;
     private final FullCacheRules fullCache;
+    private final StaleCommands stale;
     private @Nullable Places places;
 
     /**
@@ -65,6 +66,7 @@ public final class Gate {
         this.watch = watch;
         this.afterEach = afterEach;
         this.fullCache = new FullCacheRules(admission);
+        this.stale = new StaleCommands(loop);
     }
 
     /** Sets who knows where keys live, before the first command comes. */
@@ -158,11 +160,19 @@ public final class Gate {
             transaction.add(command, request);
             return QUEUED;
         }
+        return route(client, command, request, true);
+    }
+
+    private Handler route(Client client, Command command, Request request, boolean mayWait) throws CommandException {
         Handler elsewhere = places().handler(client, command, request);
         if (elsewhere != null) {
             return elsewhere;
         }
         checkLoaded(command);
+        if (mayWait && stale.mustWait(client, command)) {
+            return stale.afterWait((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
+        }
+        stale.check(client, command, request);
         begin(client, command, request);
         if (fullCache.applyTo(command)) {
             return (sameClient, sameRequest, into) -> runPart(sameClient, command, sameRequest, into);

@@ -250,6 +250,7 @@ final class MergedClients {
         past.or(seen);
         MergedStep step =
                 new MergedStep(knowledge.nextNumber(), kind, key, type, node, simulator.nanos(), past, seen);
+        step.staleNanos = node.driver().call((core, now) -> core.staleness().staleForNanos(now));
         knowledge.add(step, node);
         modelOf(key).add(step);
         simulator.trace.detail("client", step::toString);

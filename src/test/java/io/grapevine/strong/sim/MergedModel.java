@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>One server could give the same results, with five exceptions. <b>A:</b> a PUT can lose to a later change that
- * found the key missing, since that is a beginning too. <b>B</b>, <b>C</b> and <b>E</b> concern TTLs. <b>D:</b> a read at one
+ * found the key missing, unless that node was stale ({@link #yieldsTo}).
+ * <b>B</b>, <b>C</b> and <b>E</b> concern TTLs. <b>D:</b> a read at one
  * node is inexact. So a node is described by the steps that it surely knows, and it may know any other step as well.
  */
 final class MergedModel {
+
+    /** A value that a stale node creates ranks up to this long before the node was last fresh. */
+    private static final long STALE_MARGIN_NANOS = 7 * Simulator.SECOND;
 
     private final MergedHistory history;
     private final MergedTtls ttls;
@@ -153,6 +157,7 @@ final class MergedModel {
         List<MergedStep> undecided = history.select(step -> Math.max(step.number, write.number) >= decidedCount);
         return undecided.stream().anyMatch(step -> mayRemove(step, write))
                 || nanos >= ttls.earliestExpiry(write, known)
+                || write.number >= decidedCount && write.beginnings.stream().anyMatch(this::mayEndWithMissedValue)
                 || undecided.stream().anyMatch(winner -> !losers.get(winner.number) && mayBeat(winner, write)
                         && (shown.get(winner.number) || mayBeMissing(winner, shown, known, nanos, losers)));
     }
@@ -160,8 +165,24 @@ final class MergedModel {
     /** Only beginnings compete, so a change never makes its value win. */
     private boolean mayBeat(MergedStep winner, MergedStep write) {
         return winner.begins() && !gone.get(winner.number) && !write.beginnings.contains(winner)
-                && write.beginnings.stream().anyMatch(beginning -> !history.isEarlier(winner, beginning)
+                && write.beginnings.stream().anyMatch(beginning -> (!history.isEarlier(winner, beginning)
+                        || beginning.beginsStale()) && !yieldsTo(winner, beginning)
                         && (!winner.mergesWith(beginning) || mayBeSuccessor(winner, beginning)));
+    }
+
+    /** A stale node's change loses to a PUT from that time, unless it may follow another value that beats the PUT. */
+    private boolean yieldsTo(MergedStep change, MergedStep put) {
+        return change.beginsStale() && put.isPut() && put.staleNanos == 0
+                && change.nanos - put.nanos < change.staleNanos
+                && !history.any(other -> other != put && other.number < change.number && other.begins()
+                        && !other.beginsStale() && !history.isEarlier(other, put));
+    }
+
+    /** A value that a stale node has created can end with one that this node has never seen, or has forgotten. */
+    private boolean mayEndWithMissedValue(MergedStep beginning) {
+        return beginning.beginsStale() && history.any(end -> (end.isPut() || end.kind == Kind.REMOVE)
+                && end.run != beginning.run
+                && (!beginning.knew(end) || beginning.nanos - end.nanos - STALE_MARGIN_NANOS < beginning.staleNanos));
     }
 
     private boolean mayBeSuccessor(MergedStep later, MergedStep beginning) {

@@ -53,6 +53,8 @@ final class MergedStep {
     final BitSet seen;
     /** The steps that began the values to which it belongs. There are several if values have merged. */
     final Set<MergedStep> beginnings = new LinkedHashSet<>();
+    /** For how long its node had been stale; 0 if it was fresh. */
+    long staleNanos;
     /** When all nodes had first converged after it. */
     long convergedNanos = NEVER;
     /** When the key expires according to this step, in true time. */
@@ -90,6 +92,11 @@ final class MergedStep {
 
     boolean begins() {
         return isPut() || writesElement() && seen.isEmpty();
+    }
+
+    /** Whether it is a change that has found the key missing on a stale node. */
+    boolean beginsStale() {
+        return staleNanos > 0 && begins() && !isPut();
     }
 
     /** Whether the values merge that this step and the other one have begun. */

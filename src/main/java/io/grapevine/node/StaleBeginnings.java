@@ -1,0 +1,84 @@
+package io.grapevine.node;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.store.block.Key;
+
+/**
+ * Backdates the values that changes create on a stale node. Such a node may find a key missing only because it lacks a
+ * put. The later beginning wins, so the new value has to begin before every put that the node can lack, but after the
+ * values of the key that it has seen end. Nodes of all releases then rank it alike.
+ *
+ * <p>A fresh node must not backdate: it may have missed a put and a removal that were coalesced, and its value would
+ * end with them.
+ */
+final class StaleBeginnings {
+
+    /** Covers the time from the timestamp of a put to its acknowledgement, and until peers hear of this clock. */
+    private static final long MARGIN_NANOS = 3_000_000_000L;
+    /** Below the timestamps of all writes, and above those that the encoding of values reserves. */
+    private static final long BEFORE_ALL_WRITES = 1L << 32;
+
+    private record Reading(long timestamp, long nanos) {}
+
+    private final OrMap map;
+    private final StalenessCheck staleness;
+
+    /** The clock is read once in each margin, because no duration can be subtracted from one that may have jumped. */
+    private Reading newer;
+
+    private Reading older;
+    /** This node has all acknowledged puts up to this reading. */
+    private Reading complete;
+
+    StaleBeginnings(OrMap map, StalenessCheck staleness, Now now) {
+        this.map = map;
+        this.staleness = staleness;
+        newer = new Reading(BEFORE_ALL_WRITES, now.nanos());
+        older = newer;
+        complete = newer;
+    }
+
+    void onWakeup(Now now) {
+        if (now.nanos() - newer.nanos >= MARGIN_NANOS && !isStale(now)) {
+            older = newer;
+            newer = new Reading(map.hlc().at(now), now.nanos());
+        }
+        // An idle node has no lease, and can miss puts without knowing it.
+        if (complete.nanos != older.nanos && !staleness.forAnswers(now).isStale()) {
+            complete = older;
+        }
+    }
+
+    boolean isStale(Now now) {
+        return staleness.staleForNanos(now) > 0;
+    }
+
+    /**
+     * When the value begins that a change with this timestamp creates.
+     *
+     * @param endedUntil as in {@link ValueId}
+     */
+    long beginning(Now now, Key key, long timestamp, long endedUntil) {
+        if (!isStale(now)) {
+            return timestamp;
+        }
+        long latest = endedUntil;
+        for (Entry tombstone : map.siblings(key, now.nanos())) {
+            latest = Math.max(latest, map.values().idOf(tombstone).began());
+        }
+        ValueId expired = map.typed().lastExpired(now, key);
+        if (expired != null && expired.began() > latest) {
+            if (expired.isExclusive() && expired.began() - 1 > endedUntil) {
+                // The put has expired only here if another node has renewed it.
+                return expired.began() - 1;
+            }
+            latest = expired.began();
+        }
+        // One step for each margin puts a value after its predecessors that this node has forgotten.
+        long earliest = complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
+        return Math.min(timestamp, Math.max(earliest, latest + 1));
+    }
+}

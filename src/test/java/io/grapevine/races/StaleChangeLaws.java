@@ -1,0 +1,133 @@
+package io.grapevine.races;
+
+import static io.grapevine.races.RaceCluster.MILLI;
+import static io.grapevine.races.RaceCluster.SECOND;
+import static io.grapevine.races.Story.A;
+import static io.grapevine.races.Story.B;
+import static io.grapevine.races.Story.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.testkit.TestSize;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * One client sends its requests in sequence: it stores or renews a value at a node of the majority, and then changes
+ * the key at C, which is cut off and finds it missing. The stored value and its TTL remain. If the key was missing on
+ * all nodes, the changes remain.
+ */
+class StaleChangeLaws {
+
+    private static final int KEY_COUNT = 400;
+    private static final long TTL_NANOS = 1_000 * SECOND;
+    private static final long SHORT_TTL_NANOS = 1_500 * MILLI;
+
+    /** These leave the key missing at C, if their short TTL runs out during the cut. */
+    private static final List<String> PASTS = List.of(
+            "",
+            "",
+            "del",
+            "text del",
+            "add del",
+            "SADD DEL",
+            "RPUSH LPOP",
+            "add:ttl",
+            "put:ttl",
+            "put:ttl patch",
+            "put patch:ttl");
+
+    private static final List<String> PUTS =
+            List.of("", "", "text", "number:ttl", "put:ttl", "put:ttl patch", "number add", "JSON.SET");
+    private static final List<String> CHANGES = List.of(
+            "patch",
+            "patch:ttl patch:ttl",
+            "JSON.MERGE",
+            "add",
+            "add:ttl add",
+            "INCRBY",
+            "HSET",
+            "HINCRBY",
+            "SADD",
+            "ZADD",
+            "RPUSH LPOP RPUSH",
+            "XADD",
+            "PFADD",
+            "BF.ADD");
+
+    private record Sequence(String key, String past, String stored, String changes) {}
+
+    static LongStream seeds() {
+        return IntStream.range(0, Integer.getInteger("races.seeds", TestSize.of(2, 4, 200)))
+                .mapToLong(TestSize::seed);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aChangeOfAMissingKeyAtAStaleNodeNeverReplacesAPut(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        List<Sequence> all = IntStream.range(0, KEY_COUNT)
+                .mapToObj(index -> draw(index + "/", random))
+                .toList();
+        try (RaceCluster cluster = new RaceCluster(seed)) {
+            if (seed % 4 != 0) {
+                cluster.keepLease(C);
+            }
+            cluster.run(random.nextLong(5 * SECOND, 20 * SECOND));
+            for (int position = 0; position < 2; position++) {
+                for (Sequence each : all) {
+                    String name = (each.past + " ").split(" ", -1)[position];
+                    send(cluster, random.nextInt(3), each.key, name, position, SHORT_TTL_NANOS);
+                }
+                cluster.run(300 * MILLI);
+            }
+            cluster.disconnect(true);
+            cluster.connectOnly(A, B);
+            all.forEach(each -> send(cluster, random.nextInt(2), each.key, each.stored, 1, TTL_NANOS));
+            cluster.setClockAhead(C, seed % 2 * random.nextLong(200 * SECOND));
+            cluster.run(random.nextLong(2 * SECOND, (seed % 3 == 0 ? 200 : 10) * SECOND));
+            for (Sequence each : all) {
+                assertThat(cluster.client(C).get(each.key)).as("%s", each).isNull();
+                send(cluster, C, each.key, each.changes, 3, 2 * TTL_NANOS);
+            }
+            List<Reading> expected = all.stream()
+                    .map(each -> read(cluster, each.stored.isEmpty() ? C : A, each))
+                    .toList();
+            cluster.connectAll();
+            cluster.run(70 * SECOND);
+
+            assertThat(IntStream.range(0, 3 * KEY_COUNT)
+                            .filter(i -> !isAbout(read(cluster, i % 3, all.get(i / 3)), expected.get(i / 3)))
+                            .mapToObj(i -> all.get(i / 3) + " ends as " + read(cluster, i % 3, all.get(i / 3)))
+                            .distinct())
+                    .isEmpty();
+        }
+    }
+
+    private static Sequence draw(String key, SplittableRandom random) {
+        String past = PASTS.get(random.nextInt(PASTS.size()));
+        String stored =
+                past.startsWith("put") && random.nextBoolean() ? "touch" : PUTS.get(random.nextInt(PUTS.size()));
+        // JSON.SET would keep the short TTL, or meet another type.
+        boolean isUnfit = stored.equals("JSON.SET") && past.contains(":ttl");
+        return new Sequence(key, past, isUnfit ? "" : stored, CHANGES.get(random.nextInt(CHANGES.size())));
+    }
+
+    private static void send(RaceCluster cluster, int node, String key, String names, int position, long ttlNanos) {
+        List<Request> requests = Requests.parse(names);
+        for (int i = 0; i < requests.size(); i++) {
+            cluster.client(node).send(key, requests.get(i), position + i, ttlNanos);
+        }
+    }
+
+    private static Reading read(RaceCluster cluster, int node, Sequence sequence) {
+        return cluster.client(node).read(sequence.key, cluster.nanos());
+    }
+
+    private static boolean isAbout(Reading actual, Reading expected) {
+        return actual.content().equals(expected.content()) && Math.abs(actual.deadline() - expected.deadline()) <= 1;
+    }
+}

@@ -1,0 +1,85 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static io.grapevine.strong.sim.Stories.call;
+import static io.grapevine.strong.sim.Stories.node;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grapevine.cache.EntryWrite;
+import io.grapevine.cache.UnavailableException;
+import io.grapevine.cache.WriteOptions;
+import io.grapevine.strong.sim.Network.Protocol;
+import java.util.EnumSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A Redis client sets a quota at node 2, and then changes it at node 1, which has missed that write. */
+final class StaleChangeScenario {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "DECR quota;999",
+                "APPEND quota 0;10000",
+                "SETNX quota 0;1000",
+                "EVAL redis.call('DECR',KEYS[1]) 1 quota;999"
+            })
+    void aNodeThatWasPausedCatchesUpFirst(String command, String result) {
+        withCluster(run -> {
+            node(run, 1).pause(3 * SECOND);
+            call(run, 2, "SET quota 1000");
+            call(run, 1, command);
+
+            assertThat(call(run, 3, "INCRBY quota 0")).isEqualTo(":" + result);
+        });
+    }
+
+    @Test
+    void aNodeThatStaysBehindRefusesOnlyChangesOfMissingKeys() {
+        withCluster(run -> {
+            run.faults.partition(Stories.machines(run, 1), EnumSet.of(Protocol.TCP), 600 * SECOND);
+            assertThat(call(run, 2, "SET quota " + "1".repeat(300_000))).contains("OK");
+            run.simulator.run(2 * SECOND);
+
+            assertThat(call(run, 1, "DECR quota")).contains("TRYAGAIN");
+            assertThat(call(run, 1, "HSET quota field 1")).contains("TRYAGAIN");
+            EntryWrite addition = EntryWrite.increment("quota".getBytes(UTF_8), -1, WriteOptions.FOREVER);
+            assertThatThrownBy(() -> node(run, 1).cache().router().write(addition))
+                    .isInstanceOf(UnavailableException.class);
+            assertThat(call(run, 1, "INCR known")).isEqualTo(":2");
+            assertThat(call(run, 1, "SET other 1 EX 60")).contains("OK");
+            assertThat(call(run, 1, "HDEL missing field")).isEqualTo(":0");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 90})
+    void anIsolatedNodeAcceptsTheChangeWhichThenEnds(int idleSeconds) {
+        withCluster(run -> {
+            run.simulator.run(idleSeconds * SECOND);
+            Stories.cutOff(run, 1);
+            call(run, 2, "SET quota 1000");
+            assertThat(call(run, 1, "DECR quota")).isEqualTo(":-1");
+            run.faults.reconnect();
+            run.simulator.run(20 * SECOND);
+
+            assertThat(call(run, 1, "INCRBY quota 0")).isEqualTo(":1000");
+        });
+    }
+
+    private static void withCluster(Consumer<Run> steps) {
+        Stories.simulate(3, true, run -> {
+            run.cluster.cacheBytes = 64 << 20;
+            Stories.start(run);
+            call(run, 1, "INCR known");
+            run.simulator.run(3 * SECOND);
+            steps.accept(run);
+        });
+    }
+}
