@@ -30,6 +30,7 @@ public final class StalenessView {
 
     private final Queue<Runnable> settled = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unconfirmedReplyCount = new AtomicInteger();
+    private final AtomicInteger markCount = new AtomicInteger();
     private volatile boolean isEnabled;
     private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
     private volatile long requestNanos = Deadlines.NEVER;
@@ -139,7 +140,13 @@ public final class StalenessView {
     /** Makes {@link #at} mark the replies to writes, until the returned action has run. */
     public Runnable markWrites() {
         unconfirmedReplyCount.incrementAndGet();
+        markCount.incrementAndGet();
         return unconfirmedReplyCount::decrementAndGet;
+    }
+
+    /** Counts the calls of {@link #markWrites}, for a request that answers long after its first write. */
+    public int markCount() {
+        return markCount.get();
     }
 
     /** Whether the node is stale or unready, and its clients had better connect to another one. */

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.config.ConfigException;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.FeedClient;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What HTTP clients see of a node that is stale, loading or draining. Each node has threads of its own. */
 @Slow
@@ -96,6 +99,14 @@ final class StaleNodeTest {
     }
 
     private void start(int size, Consumer<ConfigText> edit) throws ConfigException {
+        launch(size, edit);
+        for (int i = 0; i < size; i++) {
+            NodeClient client = http(i);
+            soon().until(() -> client.aliveCount() == size && isFresh(client));
+        }
+    }
+
+    private void launch(int size, Consumer<ConfigText> edit) throws ConfigException {
         List<Integer> ports = Ports.free(size);
         for (int i = 0; i < size; i++) {
             ConfigText config = new ConfigText("node-" + i)
@@ -105,10 +116,6 @@ final class StaleNodeTest {
             edit.accept(config);
             nodes.add(StandaloneNode.start(
                     ConfigReader.ofProcess().parse("test", config.root().toString())));
-        }
-        for (int i = 0; i < size; i++) {
-            NodeClient client = http(i);
-            soon().until(() -> client.aliveCount() == size && isFresh(client));
         }
     }
 
@@ -288,6 +295,44 @@ final class StaleNodeTest {
         assertThat(call("POST /v1/batch/get", "{\"entries\":[{\"key\":\"s:a\"}]}"))
                 .startsWith("http/1.1 200");
         assertThat(call("GET /v1/entries/merged", "")).startsWith("http/1.1 503");
+    }
+
+    @Test
+    void theFirstRequestAtAnIdleNodeWaitsForALeaseAndKeepsItsBody(@TempDir Path directory) throws Exception {
+        launch(3, config -> config.blobs(directory.resolve(config.name())));
+        for (int i = 0; i < 3; i++) {
+            NodeClient client = http(i);
+            NodeDriver driver = node(i).driver();
+            soon().until(() -> client.aliveCount() == 3
+                    && client.ready() == 200
+                    && driver.staleness().at(driver.nanos()).isStale()
+                    && client.cluster().at("/self/stale").isNull());
+        }
+        byte[] body = "body".getBytes(StandardCharsets.UTF_8);
+
+        List<NodeClient.Answer> answers = List.of(
+                http(0).must("PUT", "/v1/blobs/b", body),
+                http(1).getEntry("none"),
+                http(2).must("PUT", "/v1/entries/a", body));
+
+        assertThat(answers).extracting(NodeClient.Answer::statusCode).containsExactly(201, 404, 201);
+        // On a busy machine, a lease can take longer than a request waits.
+        assertThat(answers).anyMatch(answer -> !"true".equals(answer.header("Grapevine-Stale")));
+        assertThat(call("GET /v1/blobs/b", "")).endsWith("body");
+        assertThat(http(2).get("a")).isEqualTo("body");
+    }
+
+    @Test
+    void aLateResponseIsMarkedIfAWriteGaveUpWhileItWaited() throws Exception {
+        start(1);
+        try (Connection waiting = new Connection()) {
+            waiting.send("POST /v1/redis/pipeline", "[[\"SET\",\"a\",\"v\"],[\"BLPOP\",\"jobs\",\"30\"]]");
+            soon().until(() -> "v".equals(http(0).get("a")));
+            node(0).driver().staleness().markWrites().run();
+
+            assertThat(call("POST /v1/redis", "[\"LPUSH\",\"jobs\",\"job\"]")).doesNotContain(STALE);
+            assertThat(waiting.response()).contains(STALE, "job");
+        }
     }
 
     @Test

@@ -34,6 +34,8 @@ public final class ExchangeStaleness {
     private Staleness before = Staleness.FRESH;
     /** Whether the answer rests on the node's lease. One of the leader or of a majority does not. */
     private boolean needsLease;
+    /** As of the start of a write. A removal by prefix or a pipeline can answer long after a part of it gave up. */
+    private int unreplicatedCount;
     /** Whether the request counts among the {@linkplain HttpLoop#addOpenWrites open writes}. */
     private boolean isOpenWrite;
 
@@ -90,6 +92,7 @@ public final class ExchangeStaleness {
             return;
         }
         if (isWrite()) {
+            unreplicatedCount = cluster.unreplicatedCount();
             isOpenWrite = true;
             exchange.loop().addOpenWrites(1);
             exchange.onClose(this::end);
@@ -155,9 +158,11 @@ public final class ExchangeStaleness {
         if (exchange.response().headers().contains(ConsistencyHeaders.STALE)) {
             return true;
         }
-        return needsLease
-                && exchange.route().usesLocalCopy()
-                && (before.isStale() || isWrite() && cluster.staleness().marksWrites());
+        return needsLease && exchange.route().usesLocalCopy() && (before.isStale() || isWrite() && mayBeUnreplicated());
+    }
+
+    private boolean mayBeUnreplicated() {
+        return cluster.staleness().marksWrites() || cluster.unreplicatedCount() != unreplicatedCount;
     }
 
     /** Sends an error in place of a response that is about to leave, if that is due. Returns whether it did. */
