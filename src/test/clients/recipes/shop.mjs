@@ -1,10 +1,11 @@
 // A service that is made of the recipes, and counts what it notices.
 //   node shop.mjs docs/RECIPES.md     with GRAPEVINE_URL
-// It runs nine instances of the recipes as printed, and nine whose retries are turned off, each with its own
-// connections. It prints "started". For each line of input, it then waits for the calls in flight, checks the stored
-// data, prints what both groups have noticed as one JSON object, and goes on with new counts.
+// It runs nine instances of the recipes as printed, nine whose retries are turned off, and nine with a plain client,
+// each with its own connections. It prints "started". For each line of input, it then waits for the calls in flight,
+// checks the stored data, prints what the groups have noticed as one JSON object, and goes on with new counts.
+import { ok } from 'node:assert';
 import { createHash, randomUUID } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -13,13 +14,23 @@ const INSTANCE_COUNT = 9, TICK_MILLIS = 100, FAILED = Symbol();
 const page = readFileSync(process.argv[2], 'utf8'), home = mkdtempSync(`${tmpdir()}/shop-`);
 console.warn = () => {};
 
+/** Takes all knowledge of staleness out of a copy of the recipes. */
+function makePlain(folder) {
+  renameSync(`${folder}/grapevine.mjs`, `${folder}/printed.mjs`);
+  copyFileSync(new URL('plain.mjs', import.meta.url), `${folder}/grapevine.mjs`);
+  const flags = readFileSync(`${folder}/flags.mjs`, 'utf8'), onStale = /.*kind === 'stale'.*/;
+  ok(onStale.test(flags));
+  writeFileSync(`${folder}/flags.mjs`, flags.replace(onStale, ''));
+}
+
 /** Imports a copy of the recipes. */
-async function instance(folder, retryMillis) {
+async function instance(folder, retryMillis, isPlain) {
   mkdirSync(folder);
   for (const [, code, file] of page.matchAll(/```js\n(\/\/ (\w+\.mjs)\n.*?)```/gs)) {
     const edited = code.replace(/(?<=RETRY_MILLIS = )[\d_]+/, printed => retryMillis ?? printed);
     writeFileSync(`${folder}/${file}`, edited);
   }
+  if (isPlain) makePlain(folder);
   const [grapevine, sessions, limit, lock, mirror] = await Promise.all(
     ['grapevine', 'sessions', 'limit', 'lock', 'flags'].map(name => import(`${folder}/${name}.mjs`)));
   return { ...grapevine, ...sessions, ...limit, ...lock, mirror };
@@ -42,7 +53,8 @@ class Shop {
   isWritingFlag = false;
   name = randomUUID();
 
-  constructor(instances) {
+  constructor(instances, isPlain) {
+    this.isPlain = isPlain;
     this.instances = instances;
   }
 
@@ -128,7 +140,10 @@ class Shop {
   }
 
   start() {
-    const steps = [this.logIn, this.logOut, this.add, this.writeFlag, this.logIn, this.logOut, this.add, this.runJob];
+    // Without an idempotency key, it is not safe to repeat an addition or the request for a lock.
+    const steps = this.isPlain
+      ? [this.logIn, this.logOut, this.logIn, this.logOut, this.writeFlag]
+      : [this.logIn, this.logOut, this.add, this.writeFlag, this.logIn, this.logOut, this.add, this.runJob];
     this.timer = setInterval(() => {
       const step = steps[++this.tick % steps.length].call(this).finally(() => this.inFlight.delete(step));
       this.inFlight.add(step);
@@ -163,21 +178,25 @@ class Shop {
   }
 }
 
-async function open(group, retryMillis) {
+async function open(group, { retryMillis, isPlain }) {
   const folders = Array.from({ length: INSTANCE_COUNT }, (_, index) => `${home}/${group}-${index}`);
-  const instances = await Promise.all(folders.map(folder => instance(folder, retryMillis)));
+  const instances = await Promise.all(folders.map(folder => instance(folder, retryMillis, isPlain)));
   instances.forEach(({ mirror }) => mirror.followFlags());
-  return new Shop(instances);
+  return new Shop(instances, isPlain);
 }
 
-const shops = [await open('retries', process.env.RETRY_MILLIS), await open('none', '0')];
+const shops = [
+  await open('retries', { retryMillis: process.env.RETRY_MILLIS }),
+  await open('none', { retryMillis: '0' }),
+  await open('plain', { isPlain: true }),
+];
 rmSync(home, { recursive: true });
 shops.forEach(shop => shop.start());
 console.log('started');
 for await (const event of createInterface(process.stdin)) {
   const { call } = shops[0].instances[0];
-  const [withRetries, withoutRetries] = await Promise.all(shops.map(shop => shop.report(call)));
+  const [withRetries, withoutRetries, plain] = await Promise.all(shops.map(shop => shop.report(call)));
   shops.forEach(shop => shop.start());
-  console.log(JSON.stringify({ event, withRetries, withoutRetries }));
+  console.log(JSON.stringify({ event, withRetries, withoutRetries, plain }));
 }
 process.exit();

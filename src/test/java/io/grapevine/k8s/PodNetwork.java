@@ -101,6 +101,13 @@ final class PodNetwork implements AutoCloseable {
         namespaces.apply(links);
     }
 
+    /** Drops all that a pod sends to others. It still receives their datagrams. */
+    void mute(Pod pod, List<Pod> others) {
+        Links links = new Links();
+        links.add(others.stream().map(other -> new Links.Fault(pod.slot(), other.slot(), Links.ALL)).toList());
+        namespaces.apply(links);
+    }
+
     /** Disconnects a pod from its network, or connects it again. While it is disconnected, sending fails. */
     void plug(Pod pod, boolean in) {
         namespaces.link(pod.slot(), in);

@@ -34,7 +34,7 @@ final class RecipeService implements AutoCloseable {
             long oldestFlagMillis,
             List<String> notes) {}
 
-    record Report(String event, Counts withRetries, Counts withoutRetries) {}
+    record Report(String event, Counts withRetries, Counts withoutRetries, Counts plain) {}
 
     private final Process process;
     private final BufferedReader output;

@@ -1,5 +1,6 @@
 package io.grapevine.k8s;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +11,8 @@ import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +26,9 @@ import org.junit.jupiter.api.Timeout;
 /**
  * Shows what a service notices when a pod fails. The recipes of the manual, as printed, call three pods of the overlay
  * {@code recipes} through a {@link ServiceProxy}, while each event happens to a pod. A pod that stands still or is cut
- * off stays an endpoint throughout, which is the worst that Kubernetes does.
+ * off stays an endpoint until it answers a probe with 503, which is the worst that Kubernetes does. A rolling update
+ * then adds the component {@code refuse-stale}, with which a plain client must not notice the events either.
+ * {@code -Dgrapevine.events.whenStale=mark} or {@code refuse} runs all events with only that setting.
  *
  * <p>{@code -Dgrapevine.events.rounds=3} makes this the benchmark, for a quiet machine: each event has its full length
  * and happens that often, and no login may be wrong. Otherwise the events are short and the service retries for as long
@@ -37,6 +42,14 @@ final class ServiceFailuresIT extends StatefulSetStory {
     private static final Duration PROXIES_HEAR = Duration.ofSeconds(1);
     private static final String ROLLING_UPDATE = "a rolling update";
 
+    private static final String PAUSE = "a pod stands still for 10 s";
+    private static final String ISOLATION = "a pod is cut off from its peers for 60 s";
+    private static final String CUT_LINK = "the link between two pods is cut for 30 s";
+    private static final String MUTE_POD = "a pod cannot send to its peers for 30 s";
+    private static final String REFUSE = "refuse";
+    private static final List<String> SETTINGS = List.of(
+            System.getProperty("grapevine.events.whenStale", "mark,refuse").split(","));
+
     private interface Event {
         void happen(int round) throws InterruptedException;
     }
@@ -49,10 +62,10 @@ final class ServiceFailuresIT extends StatefulSetStory {
                 "the recipes",
                 "grapevine.recipes.required",
                 hasNode ? Optional.empty() : Optional.of("there is no node"));
-        shop.apply(Manifests.of(Manifests.TOP.resolve("overlays/recipes")));
+        shop.apply(manifests(SETTINGS.get(0)));
         shop.createAll(shop.replicas());
         int client = network.take();
-        List<Report> reports = new ArrayList<>();
+        Map<String, List<Report>> reports = new LinkedHashMap<>();
         try (ServiceEndpoints endpoints = new ServiceEndpoints(shop, PROXIES_HEAR);
                 ServiceProxy proxy = new ServiceProxy(network, client, shop.httpPort(), endpoints)) {
             awaitHealthy(proxy);
@@ -60,19 +73,63 @@ final class ServiceFailuresIT extends StatefulSetStory {
                     ? Map.of("GRAPEVINE_URL", proxy.url())
                     : Map.of("GRAPEVINE_URL", proxy.url(), "RETRY_MILLIS", String.valueOf(Patience.MILLIS));
             try (RecipeService service = new RecipeService(network.enter(client), environment)) {
-                for (Map.Entry<String, Event> event : events(client, proxy).entrySet()) {
-                    for (int round = 0; round < Math.max(1, ROUNDS); round++) {
-                        letRun(3, 1);
-                        event.getValue().happen(round);
-                        awaitHealthy(proxy);
-                        reports.add(service.report(event.getKey()));
-                        System.err.println(reports.get(reports.size() - 1));
+                Map<String, Event> events = events(client, proxy);
+                List<Report> latest = new ArrayList<>();
+                for (String setting : SETTINGS) {
+                    if (!reports.isEmpty()) {
+                        shop.apply(manifests(setting));
+                        requireNonNull(events.get(ROLLING_UPDATE)).happen(0);
+                        latest.add(service.report("a rolling update to " + setting));
                     }
+                    latest = run(events, setting, service, proxy);
+                    reports.put(setting, latest);
                 }
             }
         }
-        System.err.println(table(reports));
-        assertThat(reports).allSatisfy(ServiceFailuresIT::assertUnnoticed);
+        reports.forEach((setting, each) -> System.err.println("http.whenStale: " + setting + "\n" + table(each)));
+        reports.values().forEach(each -> assertThat(each).allSatisfy(ServiceFailuresIT::assertUnnoticed));
+        assertThat(reports.getOrDefault(REFUSE, List.of())).allSatisfy(ServiceFailuresIT::assertPlainClientIsSafe);
+    }
+
+    private Manifests manifests(String setting) throws IOException {
+        assertThat(setting).isIn("mark", REFUSE);
+        Path top = Manifests.TOP.toAbsolutePath();
+        Path overlay = Files.createDirectories(directory.resolve(setting));
+        Files.writeString(overlay.resolve("kustomization.yaml"), """
+                kind: Kustomization
+                resources: [%s/overlays/recipes]
+                components: [%s]
+                """.formatted(
+                        top, setting.equals(REFUSE) ? top + "/components/refuse-stale" : ""));
+        return Manifests.of(overlay);
+    }
+
+    private List<Report> run(Map<String, Event> events, String setting, RecipeService service, ServiceProxy proxy)
+            throws IOException, InterruptedException {
+        List<Report> reports = new ArrayList<>();
+        for (Map.Entry<String, Event> event : events.entrySet()) {
+            for (int round = 0; round < roundsOf(event.getKey(), setting); round++) {
+                letRun(3, 1);
+                event.getValue().happen(round);
+                awaitHealthy(proxy);
+                reports.add(service.report(event.getKey()));
+                System.err.println(reports.get(reports.size() - 1));
+            }
+        }
+        return reports;
+    }
+
+    /** The short form divides the events between the settings. The change of the setting is its rolling update. */
+    private static int roundsOf(String event, String setting) {
+        if (IS_BENCHMARK || SETTINGS.size() == 1) {
+            return Math.max(1, ROUNDS);
+        }
+        return switch (event) {
+            case ROLLING_UPDATE -> 0;
+            case PAUSE, ISOLATION -> 1;
+            case CUT_LINK, MUTE_POD -> setting.equals(REFUSE) ? 1 : 0;
+            default -> setting.equals(REFUSE) ? 0 : 1;
+        };
     }
 
     /** The first round of each event hits the leader, and later rounds the other pods in turn. */
@@ -93,7 +150,7 @@ final class ServiceFailuresIT extends StatefulSetStory {
             pod.killContainer();
             Patience.soon().until(() -> pod.exits().size() > exits);
         });
-        events.put("a pod stands still for 10 s", round -> {
+        events.put(PAUSE, round -> {
             Pod pod = victim(round);
             pod.signalContainer("STOP");
             letRun(10, 4);
@@ -104,9 +161,19 @@ final class ServiceFailuresIT extends StatefulSetStory {
             letRun(100, 6);
             network.heal();
         });
-        events.put("a pod is cut off from its peers for 60 s", round -> {
+        events.put(ISOLATION, round -> {
             network.cut(victim(round), shop.pods());
             letRun(60, 6);
+            network.heal();
+        });
+        events.put(CUT_LINK, round -> {
+            network.cut(victim(round), List.of(victim(round + 1)));
+            letRun(30, 4);
+            network.heal();
+        });
+        events.put(MUTE_POD, round -> {
+            network.mute(victim(round), shop.pods());
+            letRun(30, 4);
             network.heal();
         });
         return events;
@@ -165,21 +232,34 @@ final class ServiceFailuresIT extends StatefulSetStory {
         }
     }
 
+    private static void assertPlainClientIsSafe(Report report) {
+        Counts counts = report.plain();
+        assertThat(counts.calls()).isPositive();
+        assertThat(List.of(counts.failedCalls(), counts.wrongLogins()))
+                .as("%s", report)
+                .containsOnly(0);
+        if (IS_BENCHMARK) {
+            assertThat(counts.wrongAtTheEnd()).as("%s", report).isZero();
+            assertThat(counts.oldestFlagMillis()).as("%s", report).isLessThanOrEqualTo(10_000);
+        }
+    }
+
     private static String table(List<Report> reports) {
-        StringBuilder table = new StringBuilder("| event | retries | calls | failed | wrong logins | double counts"
+        StringBuilder table = new StringBuilder("| event | client | calls | failed | wrong logins | double counts"
                 + " | locks held twice | slowest call, ms | oldest flag, ms |\n" + "|---".repeat(9) + "|\n");
         for (Report report : reports) {
-            table.append(row(report.event(), "on", report.withRetries()));
-            table.append(row(report.event(), "off", report.withoutRetries()));
+            table.append(row(report.event(), "recipes", report.withRetries()));
+            table.append(row(report.event(), "no retries", report.withoutRetries()));
+            table.append(row(report.event(), "plain", report.plain()));
         }
         return table.toString();
     }
 
-    private static String row(String event, String retries, Counts counts) {
+    private static String row(String event, String client, Counts counts) {
         return "| %s | %s | %s | %s | %s | %s | %s | %s | %s |\n"
                 .formatted(
                         event,
-                        retries,
+                        client,
                         counts.calls(),
                         counts.failedCalls(),
                         counts.wrongLogins() + counts.wrongAtTheEnd(),
