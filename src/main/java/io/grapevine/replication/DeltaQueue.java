@@ -467,7 +467,7 @@ final class DeltaQueue {
     }
 
     /** Whether the answer waits for this peer. */
-    boolean holdsBack(SyncWait answer) {
+    boolean holdsBack(PendingReply answer) {
         return fetched.holdsBack(peer, answer) || queued().anyMatch(change -> change.holdsBack(answer));
     }
 

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class DeltaReceiver {
 
     private static final int MAX_EARLY_TOUCHES = 1_024;
+    /** The number of a batch that belongs to no handover. */
+    private static final long NO_TRANSFER = Integer.MAX_VALUE;
 
     private record EarlyTouch(Touch touch, long arrivedNanos) {
 
@@ -358,7 +360,7 @@ final class DeltaReceiver {
             Touch touch = new Touch(entry.dot(), entry.touch(), 0, entry.wholeBytes(), entry.contentTag(), 0);
             wire.send(peer, new Delta(Delta.UNACKNOWLEDGED, 1, List.of(touch)));
         } else if (stale.leftNanos() == 0 && map.dots().state(stale.dot()) == OrMap.State.UNKNOWN) {
-            wire.send(peer, new Batch(1, TouchHandover.NO_TRANSFER, List.of(Touch.expired(stale.dot(), stale.touch()))));
+            wire.send(peer, new Batch(1, NO_TRANSFER, List.of(Touch.expired(stale.dot(), stale.touch()))));
         }
     }
 

@@ -17,6 +17,11 @@ public final class DigestGossip {
     /** For this many intervals after a change, a node sends gossip messages. */
     private static final int ACTIVE_INTERVALS = 15;
 
+    /** Hears each gossip message of a peer. */
+    public interface Listener {
+        void onGossip(Now now, PeerState peer, Gossip gossip);
+    }
+
     private final ReplicationSettings settings;
     private final OrMap map;
     private final PeerTable peerTable;
@@ -26,7 +31,7 @@ public final class DigestGossip {
     private final RequiredExchanges requiredExchanges;
     private final CatchUp catchUp;
     private final RepairTrigger repairs;
-    private final Backlog backlog;
+    private final Listener listener;
     private final ReplicationOutput wire;
 
     private int membersHash;
@@ -45,7 +50,7 @@ public final class DigestGossip {
             RequiredExchanges requiredExchanges,
             CatchUp catchUp,
             RepairTrigger repairs,
-            Backlog backlog,
+            Listener listener,
             ReplicationOutput wire) {
         this.settings = settings;
         this.map = map;
@@ -56,7 +61,7 @@ public final class DigestGossip {
         this.requiredExchanges = requiredExchanges;
         this.catchUp = catchUp;
         this.repairs = repairs;
-        this.backlog = backlog;
+        this.listener = listener;
         this.wire = wire;
     }
 
@@ -82,7 +87,7 @@ public final class DigestGossip {
         if (peerState.deltaQueue != null) {
             peerState.deltaQueue.onGossip();
         }
-        backlog.onGossip(now, peerState, gossip);
+        listener.onGossip(now, peerState, gossip);
         catchUp.onGossip(now, peerState, gossip);
         if (gossip.digest() == map.digest()) {
             peerState.differs = false;

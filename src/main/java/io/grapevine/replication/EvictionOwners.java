@@ -68,10 +68,10 @@ final class EvictionOwners {
     /** The eviction owner of a key. */
     Origin ownerOf(long keyHash) {
         Origin best = owners.get(0);
-        long bestWeight = mix(keyHash ^ best.low());
+        long bestWeight = Rendezvous.mix(keyHash ^ best.low());
         for (int i = 1; i < owners.size(); i++) {
             Origin member = owners.get(i);
-            long weight = mix(keyHash ^ member.low());
+            long weight = Rendezvous.mix(keyHash ^ member.low());
             int order = Long.compareUnsigned(weight, bestWeight);
             if (order > 0 || order == 0 && member.compareTo(best) > 0) {
                 best = member;
@@ -79,12 +79,5 @@ final class EvictionOwners {
             }
         }
         return best;
-    }
-
-    /** The finalizer of SplitMix64 (Steele, Lea, Flood, 2014). */
-    static long mix(long bits) {
-        long z = (bits ^ bits >>> 30) * 0xbf58476d1ce4e5b9L;
-        z = (z ^ z >>> 27) * 0x94d049bb133111ebL;
-        return z ^ z >>> 31;
     }
 }

@@ -59,7 +59,7 @@ final class FetchedEntries {
     }
 
     /** Whether the answer waits until the peer has fetched an entry. */
-    boolean holdsBack(Origin peer, SyncWait answer) {
+    boolean holdsBack(Origin peer, PendingReply answer) {
         return asked.stream().anyMatch(each -> each.peer.equals(peer) && each.change.holdsBack(answer));
     }
 

@@ -292,7 +292,7 @@ public final class OutgoingWrites {
 
     /** Makes writes for another reply than that of the calling thread. */
     public void withSyncWait(@Nullable SyncWait wait, Runnable writes) {
-        SyncWait before = replication.replies().current();
+        PendingReply before = replication.replies().current();
         replication.replies().setCurrent(wait);
         try {
             writes.run();

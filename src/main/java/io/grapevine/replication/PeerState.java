@@ -28,7 +28,7 @@ final class PeerState {
     long toldNanos;
     long differsSinceNanos;
     final Comparisons comparisons = new Comparisons();
-    /** The {@linkplain SyncWait#serial serial} of the last reply that has not waited for the peer. */
+    /** The {@linkplain PendingReply#serial serial} of the last reply that has not waited for the peer. */
     long lastMissedWait;
     /** Whether {@link ReplyWaits#listPeers} has promised that writes wait for the peer. */
     boolean isListed;

@@ -16,6 +16,9 @@ final class PeerSummary {
     /** A peer that sent nothing for this long counts as not answering. */
     static final long ANSWERING_NANOS = 3_000_000_000L;
 
+    /** After so many exchanges that broke off, a node that has met another ready member stops waiting for this one. */
+    static final int MAX_BROKEN_OFF = 5;
+
     final Origin origin;
     private String name;
     private Address address;
@@ -61,6 +64,10 @@ final class PeerSummary {
     /** Whether a message of the peer came within {@link #ANSWERING_NANOS}. */
     boolean answers(Now now) {
         return now.nanos() - heardNanos < ANSWERING_NANOS;
+    }
+
+    boolean isGivenUp() {
+        return peerState != null && peerState.comparisons.brokenOffCount() >= MAX_BROKEN_OFF;
     }
 
     String name() {

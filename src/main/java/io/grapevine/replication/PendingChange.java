@@ -54,8 +54,8 @@ final class PendingChange {
     /** Whether the peer was last told of the entry by an announcement, and has to fetch it. */
     boolean isAnnounced;
     /** The answers that wait until the peer has acknowledged this change: mostly one at most. */
-    private @Nullable SyncWait heldBack;
-    private @Nullable List<SyncWait> moreHeldBack;
+    private @Nullable PendingReply heldBack;
+    private @Nullable List<PendingReply> moreHeldBack;
     /** When the oldest unsent change to the key was made. */
     long sinceNanos;
     int weightBytes;
@@ -72,7 +72,7 @@ final class PendingChange {
     }
 
     /** The answer waits until the peer has acknowledged this change, or {@link #release} is called for another reason. */
-    void holdBack(SyncWait answer) {
+    void holdBack(PendingReply answer) {
         if (heldBack == null) {
             heldBack = answer;
         } else if (heldBack == answer) {
@@ -111,7 +111,7 @@ final class PendingChange {
             other.holdBack(heldBack);
         }
         if (moreHeldBack != null) {
-            moreHeldBack.forEach(SyncWait::begin);
+            moreHeldBack.forEach(PendingReply::begin);
             moreHeldBack.forEach(other::holdBack);
         }
         return other;
@@ -122,7 +122,7 @@ final class PendingChange {
         return heldBack != null;
     }
 
-    boolean holdsBack(SyncWait answer) {
+    boolean holdsBack(PendingReply answer) {
         return heldBack == answer || moreHeldBack != null && moreHeldBack.contains(answer);
     }
 
@@ -133,14 +133,14 @@ final class PendingChange {
 
     /** No answer waits for this change any more. */
     void release() {
-        SyncWait first = heldBack;
+        PendingReply first = heldBack;
         if (first != null) {
-            List<SyncWait> more = moreHeldBack;
+            List<PendingReply> more = moreHeldBack;
             heldBack = null;
             moreHeldBack = null;
             first.end();
             if (more != null) {
-                more.forEach(SyncWait::end);
+                more.forEach(PendingReply::end);
             }
         }
     }

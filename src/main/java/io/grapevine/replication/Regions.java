@@ -150,12 +150,12 @@ final class Regions {
     /** Whether fewer than {@link #RELAYS} ready members of this node's region rank higher than this node. */
     private boolean isRelayForComparisons() {
         long seed = seed(String.valueOf(own));
-        long mine = EvictionOwners.mix(seed ^ map.self().low());
-        return near.stream().filter(peer -> isUsable(peer) && Long.compareUnsigned(EvictionOwners.mix(seed ^ peer.origin.low()), mine) > 0).count() < RELAYS;
+        long mine = Rendezvous.mix(seed ^ map.self().low());
+        return near.stream().filter(peer -> isUsable(peer) && Long.compareUnsigned(Rendezvous.mix(seed ^ peer.origin.low()), mine) > 0).count() < RELAYS;
     }
 
     private List<PeerSummary> relays(List<PeerSummary> members, long seed) {
-        Comparator<PeerSummary> rank = (one, other) -> Long.compareUnsigned(EvictionOwners.mix(seed ^ other.origin.low()), EvictionOwners.mix(seed ^ one.origin.low()));
+        Comparator<PeerSummary> rank = (one, other) -> Long.compareUnsigned(Rendezvous.mix(seed ^ other.origin.low()), Rendezvous.mix(seed ^ one.origin.low()));
         return members.stream().sorted(Comparator.comparing((PeerSummary peer) -> !isUsable(peer)).thenComparing(rank)).limit(RELAYS).toList();
     }
 
@@ -216,6 +216,6 @@ final class Regions {
 
     /** Whether a near member is ready and answers, so that a node that starts need not fetch everything from afar. */
     boolean isServedNearby(Now at) {
-        return isSplit() && near.stream().anyMatch(peer -> peer.ready && peer.answers(at) && !RequiredExchanges.isGivenUp(peer));
+        return isSplit() && near.stream().anyMatch(peer -> peer.ready && peer.answers(at) && !peer.isGivenUp());
     }
 }

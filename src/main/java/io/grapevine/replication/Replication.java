@@ -177,7 +177,7 @@ public final class Replication {
         repairs = new RepairTrigger(
                 settings, map, peerTable, regions, readiness, bootstrap, antiEntropy, requiredExchanges, catchUp);
         gossip = new DigestGossip(settings, map, peerTable, regions, activePeers, readiness, requiredExchanges, catchUp,
-                repairs, backlog, wire);
+                repairs, backlog::onGossip, wire);
         streams = new StreamRouter(this, connections, bootstrap, deltaReceiver, pulls, streamServer);
 
         expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the reply to a write may leave: when each peer has the write or is skipped, and the {@link WritePermit}
- * says that no skipped peer is fresh. Without a permit, the reply leaves {@linkplain SyncWait#isUnconfirmed
+ * says that no skipped peer is fresh. Without a permit, the reply leaves {@linkplain PendingReply#isUnconfirmed
  * unconfirmed}, after at most a second. A peer that is skipped once is not waited for until it has caught up.
  */
 public final class ReplyWaits {
@@ -25,15 +25,15 @@ public final class ReplyWaits {
     private final Regions regions;
     private final ReplicationCounters counters;
     /** The replies that wait, the oldest first. One that is done may stay until it is the first. */
-    private final ArrayDeque<SyncWait> waits = new ArrayDeque<>();
+    private final ArrayDeque<PendingReply> waits = new ArrayDeque<>();
     /** Those that wait only for the permit. */
-    private final ArrayDeque<SyncWait> delivered = new ArrayDeque<>();
+    private final ArrayDeque<PendingReply> delivered = new ArrayDeque<>();
     /** The listed peers that were skipped since the permit was last told. */
     private final List<PeerState> unlisted = new ArrayList<>();
 
     private WritePermit permit = WritePermit.ALWAYS;
     /** The reply that waits for the next changes of this node. */
-    private @Nullable SyncWait current;
+    private @Nullable PendingReply current;
 
     private long lastSerial;
     private long nextCheckNanos = Deadlines.NEVER;
@@ -55,18 +55,18 @@ public final class ReplyWaits {
 
     // ---- writes
 
-    void setCurrent(@Nullable SyncWait wait) {
+    void setCurrent(@Nullable PendingReply wait) {
         current = isOver ? null : wait;
     }
 
     @Nullable
-    SyncWait current() {
+    PendingReply current() {
         return current;
     }
 
     /** This node has made a change. Its reply needs the permit even if it waits for no peer. */
     void onOwnChange(Now now) {
-        SyncWait wait = current;
+        PendingReply wait = current;
         if (wait != null && wait.isDone() && permitState(now) != WritePermit.State.GRANTED) {
             hold(now, wait);
             wait.end();
@@ -75,7 +75,7 @@ public final class ReplyWaits {
 
     /** Makes the current reply wait until a peer has a change. Returns false if nothing waits. */
     boolean await(Now now, PeerState peer, PendingChange change) {
-        SyncWait wait = current;
+        PendingReply wait = current;
         if (wait == null) {
             return false;
         } else if (!peer.isWaitedFor()) {
@@ -88,7 +88,7 @@ public final class ReplyWaits {
         return true;
     }
 
-    private void hold(Now now, SyncWait wait) {
+    private void hold(Now now, PendingReply wait) {
         counters.ownChanges++;
         if (wait.isDone()) {
             if (wait.isUsed()) {
@@ -119,7 +119,7 @@ public final class ReplyWaits {
 
     /** The peers that all unanswered writes wait for. So will later writes, until the permit hears otherwise. */
     public List<PeerRecord> listPeers(Now now) {
-        SyncWait oldest = oldest();
+        PendingReply oldest = oldest();
         List<PeerRecord> listed = new ArrayList<>();
         for (PeerState peer : regions.chooseNear(Integer.MAX_VALUE)) {
             if (!peer.isWaitedFor()) {
@@ -136,7 +136,7 @@ public final class ReplyWaits {
     /** Whether the oldest reply still waits for this peer. */
     public boolean delaysOldest(Origin origin) {
         PeerState peer = peerTable.get(origin);
-        SyncWait oldest = oldest();
+        PendingReply oldest = oldest();
         return peer != null && oldest != null && peer.deltaQueue != null && peer.deltaQueue.holdsBack(oldest);
     }
 
@@ -158,7 +158,7 @@ public final class ReplyWaits {
             waits.forEach(wait -> wait.restart(now.nanos()));
         }
         nextCheckNanos = Deadlines.NEVER;
-        for (SyncWait first = oldest(); first != null; first = oldest()) {
+        for (PendingReply first = oldest(); first != null; first = oldest()) {
             long heldNanos = now.nanos() - first.sinceNanos();
             boolean isLate = now.nanos() - skipNanos() >= 0;
             if (heldNanos >= MAX_HELD_BY_ENDED_NANOS) {
@@ -195,7 +195,7 @@ public final class ReplyWaits {
 
     /** Since when the oldest reply has waited; {@code NEVER} if none waits. */
     public long oldestNanos() {
-        SyncWait oldest = oldest();
+        PendingReply oldest = oldest();
         return oldest == null ? Deadlines.NEVER : oldest.sinceNanos();
     }
 
@@ -211,7 +211,7 @@ public final class ReplyWaits {
 
     // ---- steps
 
-    private void skipPeersOf(Now now, SyncWait wait, boolean isLate) {
+    private void skipPeersOf(Now now, PendingReply wait, boolean isLate) {
         peerTable.met().forEach(peer -> {
             if ((isLate || peer.hasEnded()) && peer.deltaQueue != null && peer.deltaQueue.holdsBack(wait)) {
                 skippedNanos = now.nanos();
@@ -224,7 +224,7 @@ public final class ReplyWaits {
         reportUnlisted(now);
         WritePermit.State state = delivered.isEmpty() ? WritePermit.State.PENDING : permit.onWrite(now);
         while (state != WritePermit.State.PENDING && !delivered.isEmpty()) {
-            SyncWait wait = delivered.remove();
+            PendingReply wait = delivered.remove();
             if (wait.isDelivered() && !wait.isDone()) {
                 wait.complete(state == WritePermit.State.GRANTED);
             }
@@ -247,7 +247,7 @@ public final class ReplyWaits {
         }
     }
 
-    private @Nullable SyncWait oldest() {
+    private @Nullable PendingReply oldest() {
         while (!waits.isEmpty() && waits.element().isDone()) {
             waits.remove();
         }

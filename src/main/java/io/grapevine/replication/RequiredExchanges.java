@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RequiredExchanges {
 
-    /** After so many exchanges that broke off, this node does not wait for a member any longer, if it has compared itself with a ready one. */
-    static final int MAX_BROKEN_OFF = 5;
-
     private final ReplicationSettings settings;
     private final OrMap map;
     private boolean needed;
@@ -122,7 +119,7 @@ final class RequiredExchanges {
         }
         if (!needed) {
             // If these turn out to hold many entries that are missing here, this node is behind (CatchUp).
-            peers.forEach(peer -> peer.needsExchange |= !peer.answers(now) || isGivenUp(peer));
+            peers.forEach(peer -> peer.needsExchange |= !peer.answers(now) || peer.isGivenUp());
         }
     }
 
@@ -132,13 +129,7 @@ final class RequiredExchanges {
         if (peerState != null && peerState.comparisons.isCompleteSince(neededSinceNanos, peer.ready)) {
             return false;
         }
-        return !metReady || !isGivenUp(peer) && (peer.ready && direct || hasSeenMore(peer));
-    }
-
-    /** Whether nobody waits for a member any longer, because so many exchanges with it have broken off. */
-    static boolean isGivenUp(PeerSummary peer) {
-        PeerState peerState = peer.peerStateIfAny();
-        return peerState != null && peerState.comparisons.brokenOffCount() >= MAX_BROKEN_OFF;
+        return !metReady || !peer.isGivenUp() && (peer.ready && direct || hasSeenMore(peer));
     }
 
     /** Whether the peer had seen more writes when it first answered than this node has seen by now. */

@@ -86,7 +86,7 @@ public final class Resync {
     private boolean isGivenUp(PeerSummary peer) {
         PeerState state = peer.peerStateIfAny();
         int count = state == null ? 0 : state.comparisons.brokenOffCount();
-        return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= RequiredExchanges.MAX_BROKEN_OFF;
+        return count - brokenOffBefore.merge(peer.origin, count, Math::min) >= PeerSummary.MAX_BROKEN_OFF;
     }
 
     private boolean isDirect() {

@@ -21,8 +21,6 @@ import java.util.TreeMap;
  */
 final class TouchHandover {
 
-    /** The number of a batch that belongs to no transfer. */
-    static final long NO_TRANSFER = Integer.MAX_VALUE;
     /** The most bytes of a touch in a datagram, with its origin. */
     private static final int TOUCH_BYTES = 56;
     /** In a larger cluster, about this many members send their touches to a new one. */

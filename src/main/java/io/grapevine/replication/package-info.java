@@ -7,15 +7,16 @@
  * to its acknowledgement.
  *
  * <ol>
- * <li><b>Sending deltas.</b> {@code OutgoingWrites}, {@code Disseminator}, {@code ActivePeers} and {@code DeltaQueue}.
+ * <li><b>{@code send}.</b> {@code Disseminator}, {@code ActivePeers} and {@code DeltaQueue}.
  *     {@code ReplyWaits} decides when the reply to a client may leave.
- * <li><b>Receiving deltas.</b> {@code IncomingDeltas}, {@code DeltaReceiver} and {@code AckTracker}.
+ * <li><b>{@code receive}.</b> {@code DeltaReceiver} merges what {@code IncomingDeltas} passes on.
  *     {@code EntryFetcher} fetches the entries that were only announced.
- * <li><b>Anti-entropy.</b> {@code DigestGossip} notices a difference, and {@code RepairTrigger} decides when to repair
+ * <li><b>{@code repair}.</b> {@code DigestGossip} notices a difference, and {@code RepairTrigger} decides when to repair
  *     it. {@code DigestExchange} does that, with the peer's {@code DigestServer} and {@code PullServer}.
- * <li><b>Joining.</b> {@code Bootstrap} fetches a whole map from a {@code StreamServer}, and {@code Readiness} says
+ *     When a node joins, {@code Bootstrap} fetches a whole map from a {@code StreamServer}, and {@code Readiness} says
  *     when the node may serve clients.
- * <li><b>Freeing memory.</b> {@code ExpiryRounds} ends expired dots, and {@code Evictor} enforces the memory limit.
+ * <li><b>{@code expiry}.</b> {@code ExpiryRounds} ends expired dots.
+ * <li><b>{@code eviction}.</b> {@code Evictor} enforces the memory limit.
  * </ol>
  *
  * <h2>Decision 5: replication: queues of keys, exchanges, nodes that are behind, and touches</h2>

@@ -38,6 +38,7 @@ class ShapeTest {
             Map.of("cache", List.of("admin", "eventloop", "redis", "strong", "", "documents", "values", "keys", "threads"),
                     "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
                     "node", List.of("strong", ""),
+                    "replication", List.of("", "expiry", "repair", "receive", "eviction", "send", "common"),
                     "store", List.of("redis", "eviction", "order", "", "block"),
                     "app", List.of("warmup", "redis", "audit", "blobs", "source", "strong", "", "meters"),
                     "disk", List.of("strong", ""),

@@ -96,7 +96,7 @@ final class RequiredExchangesTest {
         PeerSummary one = peer(2, true, NOW);
         PeerSummary two = peer(3, true, NOW);
         compare(one, true);
-        for (int count = 1; count < RequiredExchanges.MAX_BROKEN_OFF; count++) {
+        for (int count = 1; count < PeerSummary.MAX_BROKEN_OFF; count++) {
             two.peerState().comparisons.onBrokenOff(false);
         }
         assertThat(needed(NOW, true, false, one, two)).isTrue();

@@ -45,6 +45,10 @@ final class Holdings {
         return holdings.most;
     }
 
+    private static boolean isOfNode(String packageName) {
+        return PACKAGES.contains(packageName) || packageName.startsWith("io.grapevine.replication.");
+    }
+
     private void look(Object object) {
         for (Field field : FIELDS.computeIfAbsent(object.getClass(), Holdings::fields)) {
             Object value = value(field, object);
@@ -67,7 +71,7 @@ final class Holdings {
     }
 
     private void reach(@Nullable Object object) {
-        if (object != null && PACKAGES.contains(object.getClass().getPackageName()) && seen.add(object)) {
+        if (object != null && isOfNode(object.getClass().getPackageName()) && seen.add(object)) {
             next.add(object);
         }
     }

@@ -55,7 +55,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("LeaseGroup.replaced", 64),
             Map.entry("ReplyWaits.delivered", 16_384),
             Map.entry("ReplyWaits.waits", 16_384),
-            Map.entry("SyncWait.whenDelivered", 16_384),
+            Map.entry("PendingReply.whenDelivered", 16_384),
             Map.entry("DatagramTunnels.accepted", 1_024),
             Map.entry("DatagramTunnels.opened", 32),
             Map.entry("DeltaFiller.parts", 1_024),
