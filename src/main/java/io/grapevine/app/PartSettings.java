@@ -16,7 +16,7 @@ import io.grapevine.disk.SnapshotSettings;
 import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.MemberTraits;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.roster.RosterSettings;
 import java.nio.file.Path;
 import java.time.Duration;

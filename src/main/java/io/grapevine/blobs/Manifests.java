@@ -8,7 +8,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.EntryObserver;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.replication.CopyQuery;
+import io.grapevine.replication.send.CopyQuery;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;

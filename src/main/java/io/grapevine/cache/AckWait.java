@@ -2,7 +2,7 @@ package io.grapevine.cache;
 
 import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
-import io.grapevine.replication.CopyQuery;
+import io.grapevine.replication.send.CopyQuery;
 import java.util.Set;
 import java.util.function.Supplier;
 

@@ -11,7 +11,7 @@ import io.grapevine.protocol.LeaseMessage.Reply;
 import io.grapevine.protocol.LeaseMessage.Request;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.WritePermit;
+import io.grapevine.replication.send.WritePermit;
 import io.grapevine.roster.RosterView;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -5,7 +5,7 @@ import io.grapevine.membership.Membership;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
-import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
 import io.grapevine.roster.Seats;

@@ -4,7 +4,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.replication.common.ReplicationSettings;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;

@@ -5,7 +5,7 @@ import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.node.NodeEvent.Level;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.replication.ReplicationEvent;
+import io.grapevine.replication.common.ReplicationEvent;
 import java.util.Locale;
 
 /** Turns the events of membership and replication into log messages. */

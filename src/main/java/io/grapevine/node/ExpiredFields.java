@@ -7,7 +7,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.membership.Membership;
-import io.grapevine.replication.ExpiryRounds;
+import io.grapevine.replication.expiry.ExpiryRounds;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.HashValue;

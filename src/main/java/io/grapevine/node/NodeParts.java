@@ -14,7 +14,7 @@ import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.roster.RosterKeeper;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;

@@ -4,7 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Keyring;
 import io.grapevine.protocol.MemberTraits;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.roster.RosterSettings;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

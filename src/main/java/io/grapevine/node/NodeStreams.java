@@ -15,7 +15,7 @@ import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.StreamOutput;
+import io.grapevine.replication.common.StreamOutput;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -3,9 +3,9 @@ package io.grapevine.node;
 import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.replication.ExpiryRounds;
 import io.grapevine.replication.Removals;
 import io.grapevine.replication.RetainedRemovals;
+import io.grapevine.replication.expiry.ExpiryRounds;
 import io.grapevine.roster.RosterView;
 
 /**

@@ -5,9 +5,9 @@ import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.replication.PeerContact;
 import io.grapevine.replication.Replication;
-import io.grapevine.replication.Resync;
+import io.grapevine.replication.repair.Resync;
+import io.grapevine.replication.send.PeerContact;
 import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
 

@@ -7,11 +7,15 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
+import io.grapevine.replication.receive.PullClient;
+import io.grapevine.replication.receive.PullListener;
+import io.grapevine.replication.send.PeerRecord;
+import io.grapevine.replication.send.PeerState;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Asks members what they know of one dot, for {@code GET /v1/explain}. It sends the same requests as {@link EntryFetcher}, and
+ * Asks members what they know of one dot, for {@code GET /v1/explain}. It sends the same requests as {@code EntryFetcher}, and
  * changes nothing with the answers.
  *
  * <p>Callers hold the node's lock.

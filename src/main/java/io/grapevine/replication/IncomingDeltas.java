@@ -13,11 +13,15 @@ import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.replication.eviction.Evictor;
+import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.send.ActivePeers;
+import io.grapevine.replication.send.PeerState;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The receiving end of a {@link DeltaQueue}: has the {@link DeltaReceiver} merge the items of each delta, and then
+ * The receiving end of a {@code DeltaQueue}: has the {@link DeltaReceiver} merge the items of each delta, and then
  * has the delta acknowledged. A node that is full fetches nothing.
  */
 public final class IncomingDeltas {

@@ -3,6 +3,8 @@ package io.grapevine.replication;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.replication.send.DeltaQueue;
+import io.grapevine.replication.send.PeerState;
 
 /**
  * Estimates how far each peer is behind this node.

@@ -19,7 +19,7 @@ import java.util.Map;
  *
  * <p>A removal ends what its node has heard of. After a cut, a pause or a loss that may not be all, and what comes later would stay for good. So the node remembers for a while
  * what its clients have removed and touched, with the time, and does the same to older writes when they arrive. The other nodes only have to
- * {@linkplain Disseminator#shareClock know that time}, so that they date later writes after it.
+ * know that time, so that they date later writes after it.
  * Removals are recorded in {@link Removals}, so other nodes apply them too while a member is absent.
  */
 final class LateWrites {

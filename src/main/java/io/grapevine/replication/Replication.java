@@ -27,6 +27,54 @@ import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
+import io.grapevine.replication.common.DigestServer;
+import io.grapevine.replication.common.EvictionMode;
+import io.grapevine.replication.common.ReplicationCounters;
+import io.grapevine.replication.common.ReplicationEvent;
+import io.grapevine.replication.common.ReplicationOutput;
+import io.grapevine.replication.common.ReplicationSettings;
+import io.grapevine.replication.common.StreamOutput;
+import io.grapevine.replication.common.WorkBudget;
+import io.grapevine.replication.eviction.EvictionOwners;
+import io.grapevine.replication.eviction.Evictor;
+import io.grapevine.replication.eviction.SparedEntries;
+import io.grapevine.replication.expiry.ExpiryRounds;
+import io.grapevine.replication.expiry.TouchHandover;
+import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.receive.EntryFetcher;
+import io.grapevine.replication.receive.PullClient;
+import io.grapevine.replication.receive.PullServer;
+import io.grapevine.replication.receive.RecentDots;
+import io.grapevine.replication.receive.StreamServer;
+import io.grapevine.replication.repair.AntiEntropy;
+import io.grapevine.replication.repair.Bootstrap;
+import io.grapevine.replication.repair.CatchUp;
+import io.grapevine.replication.repair.DigestExchange;
+import io.grapevine.replication.repair.DigestGossip;
+import io.grapevine.replication.repair.Readiness;
+import io.grapevine.replication.repair.RepairTrigger;
+import io.grapevine.replication.repair.RequiredExchanges;
+import io.grapevine.replication.repair.Resync;
+import io.grapevine.replication.repair.TouchRepair;
+import io.grapevine.replication.send.ActivePeers;
+import io.grapevine.replication.send.CopyQueries;
+import io.grapevine.replication.send.DeltaItems;
+import io.grapevine.replication.send.DeltaQueue;
+import io.grapevine.replication.send.Disseminator;
+import io.grapevine.replication.send.FetchedEntries;
+import io.grapevine.replication.send.PeerConnections;
+import io.grapevine.replication.send.PeerContact;
+import io.grapevine.replication.send.PeerRecord;
+import io.grapevine.replication.send.PeerState;
+import io.grapevine.replication.send.PeerSummary;
+import io.grapevine.replication.send.PeerTable;
+import io.grapevine.replication.send.PendingMoves;
+import io.grapevine.replication.send.Regions;
+import io.grapevine.replication.send.ReplacedEntries;
+import io.grapevine.replication.send.ReplacedLargeEntries;
+import io.grapevine.replication.send.ReplyWaits;
+import io.grapevine.replication.send.RttEstimator;
+import io.grapevine.replication.send.StreamWindow;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -48,7 +96,7 @@ import org.jspecify.annotations.Nullable;
  * <li>The {@link Disseminator} chooses the peers that get it, and adds it to the {@link DeltaQueue} of each.
  * <li>{@link #pollOutgoing} returns the next {@code Delta} of a queue, and the node sends it in a datagram.
  * <li>On the peer, {@link IncomingDeltas#onDelta} has the {@link DeltaReceiver} merge it into the map. The peer's
- *     {@link AckTracker} then makes a {@code DeltaAck}.
+ *     {@code AckTracker} then makes a {@code DeltaAck}.
  * <li>{@link ActivePeers#onAck} takes the delta out of the queue. When all peers in sync have acknowledged it,
  *     {@link ReplyWaits} ends the {@link SyncWait} of the write, and its client gets the reply.
  * </ol>

@@ -3,6 +3,11 @@ package io.grapevine.replication;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.ReplicationMessage;
+import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.receive.PullClient;
+import io.grapevine.replication.receive.StreamServer;
+import io.grapevine.replication.repair.Bootstrap;
+import io.grapevine.replication.send.PeerConnections;
 
 /**
  * Passes the events of each TCP stream to its owner: this node opens streams for {@link PeerConnections}, for the

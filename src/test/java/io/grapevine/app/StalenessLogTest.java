@@ -10,7 +10,7 @@ import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MemberTraits;
-import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.replication.common.ReplicationSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -7,7 +7,7 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
 import io.grapevine.node.Readiness;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.testkit.InMemoryCluster;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.base.CacheFullException;
 import io.grapevine.crdt.Entry;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.Slow;
 import io.grapevine.types.CounterValue;

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.HybridClock;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.types.HashValue;
 import io.grapevine.types.TypedValue;

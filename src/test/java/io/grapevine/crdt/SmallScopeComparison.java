@@ -1,7 +1,7 @@
 package io.grapevine.crdt;
 
 /**
- * One replica learning from another by an exchange, step by step, like {@code replication.DigestExchange}: first the
+ * One replica learning from another by an exchange, step by step, like {@code replication.repair.DigestExchange}: first the
  * origins that differ, each read at one moment, then the entries, then the entries that became live meanwhile, and last
  * the dead dots. The progress is encoded in a long: {@link #NONE}, or the two replicas and sets of dots.
  */
@@ -138,7 +138,7 @@ final class SmallScopeComparison {
     }
 
     /**
-     * Runs a round like {@code replication.ExpiryRounds}. It holds back just what the absent replica really has, where
+     * Runs a round like {@code replication.expiry.ExpiryRounds}. It holds back just what the absent replica really has, where
      * a node has to hold back all that it may have.
      *
      * @param absent {@code to} if all replicas are present

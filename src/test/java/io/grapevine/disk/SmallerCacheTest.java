@@ -9,7 +9,7 @@ import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.node.Node;
 import io.grapevine.node.strong.StrongNode;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.tools.sim.SimulatedCluster;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

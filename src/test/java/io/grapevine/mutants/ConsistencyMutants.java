@@ -5,7 +5,7 @@ import java.util.List;
 /** Mutants that promise more copies than there are, or show a session what it has seen the end of (docs/CONSISTENCY.md). */
 final class ConsistencyMutants {
 
-    private static final String COPIES = "replication.CopyQueriesTest";
+    private static final String COPIES = "replication.send.CopyQueriesTest";
     private static final String SESSIONS = "node.SessionLaws";
     private static final String ANSWERED = "node.AnsweredWritesLaws";
     private static final String CHECK = "node/SessionCheck.java";
@@ -18,7 +18,7 @@ final class ConsistencyMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.ofTest("answers: a write is answered before the others have it", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
-                        .edit("replication/ReplyWaits.java", "change.holdBack(wait);", "wait.end();"),
+                        .edit("replication/send/ReplyWaits.java", "change.holdBack(wait);", "wait.end();"),
                 Mutant.ofTest("answers: what comes late survives its removal", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("replication/LateWrites.java", "byName > timestamp ? byName : 0", "0"),
                 Mutant.ofTest("answers: what comes late keeps its ttl", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
@@ -27,14 +27,14 @@ final class ConsistencyMutants {
                 Mutant.ofTest("answers: no clock follows the fastest", ANSWERED, "whatAClientDoesInTurnAtManyNodesStaysInThisOrder")
                         .edit("crdt/HybridClock.java", FASTEST, OWN),
                 Mutant.ofTest("acks: a remove counts where its number was seen", COPIES, "aRemoveIsHeldWhereTheEntryHasEndedNotWhereItsNumberWasSeen")
-                        .edit("replication/CopyQuery.java", "ended ? state == OrMap.State.DEAD : ", ""),
+                        .edit("replication/send/CopyQuery.java", "ended ? state == OrMap.State.DEAD : ", ""),
                 Mutant.ofTest("acks: any answer counts", COPIES, "aMemberThatDroppedTheEntryForLackOfMemoryDoesNotCount")
-                        .edit("replication/CopyQuery.java", "state != OrMap.State.UNKNOWN", "true"),
+                        .edit("replication/send/CopyQuery.java", "state != OrMap.State.UNKNOWN", "true"),
                 Mutant.ofTest("acks: the next run of a node need not have the write", COPIES,
                         "whoWaitsForTheLivingWaitsForThoseThatJoinAndForTheNextRunOfANode")
-                        .edit("replication/CopyQuery.java", "!answered.contains(run) || ", ""),
+                        .edit("replication/send/CopyQuery.java", "!answered.contains(run) || ", ""),
                 Mutant.ofTest("acks: who waits for the living waits for the dead", COPIES, "whoWaitsForTheLivingDoesNotWaitForAMemberThatDies")
-                        .edit("replication/CopyQueries.java", "waiting.forEach(CopyQuery::checkLiving);", ""),
+                        .edit("replication/send/CopyQueries.java", "waiting.forEach(CopyQuery::checkLiving);", ""),
                 Mutant.ofTest("acks: only the living make a majority", "node.ClusterSizeTest", "countsTheDeadAndNotThoseThatLeft")
                         .edit("node/ClusterSize.java", "!record.hasStopped()", "record.state().isLiving()"),
                 Mutant.ofTest("majority: a member that has something newer agrees", "node.MajorityReadScenario", "aReadSeesWhatAMajorityHolds")

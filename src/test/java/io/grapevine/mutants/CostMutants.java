@@ -10,9 +10,9 @@ final class CostMutants {
 
     private static final String LOG = "crdt/OriginState.java";
     private static final String EVERYTHING = "crdt/FullStateScan.java";
-    private static final String EVICTOR = "replication/Evictor.java";
-    private static final String EXCHANGE = "replication/DigestExchange.java";
-    private static final String EXCHANGES = "replication.DigestExchangeTest";
+    private static final String EVICTOR = "replication/eviction/Evictor.java";
+    private static final String EXCHANGE = "replication/repair/DigestExchange.java";
+    private static final String EXCHANGES = "replication.repair.DigestExchangeTest";
     private static final String LOGS = "crdt.OriginStateTest";
     private static final String READS_NO_OTHER = "aChangeReadsNoOtherEntryOrRange";
     private static final String TURN = "turn";
@@ -42,26 +42,26 @@ final class CostMutants {
                 Mutant.of("an eviction owner evicts its whole share in one slice", Nets.SLICED, TURN).from(7)
                         .edit(EVICTOR, "i < VICTIMS_PER_SLICE && shareLeftBytes", "i < Integer.MAX_VALUE && shareLeftBytes"),
                 Mutant.of("a stream's frames are ten times as long", Nets.SLICED, TURN).from(3)
-                        .edit("replication/StreamServer.java", "FRAME_BYTES = 64 << 10", "FRAME_BYTES = 640 << 10"),
+                        .edit("replication/receive/StreamServer.java", "FRAME_BYTES = 64 << 10", "FRAME_BYTES = 640 << 10"),
                 Mutant.of("an exchange removes all dead entries in one slice", Nets.SLICED, TURN).from(4)
                         .edit(EXCHANGE, "deaths.next(now, budget.left(now))", "deaths.next(now, Integer.MAX_VALUE)"),
-                Mutant.ofTest("a stream's dead entries are removed in one slice", "replication.BootstrapTest",
+                Mutant.ofTest("a stream's dead entries are removed in one slice", "replication.repair.BootstrapTest",
                                 "deathsAreAppliedASliceAtATime")
-                        .edit("replication/Bootstrap.java", "deaths.next(now, budget.left(now))", "deaths.next(now, Integer.MAX_VALUE)"),
+                        .edit("replication/repair/Bootstrap.java", "deaths.next(now, budget.left(now))", "deaths.next(now, Integer.MAX_VALUE)"),
                 Mutant.ofTest("an exchange applies another slice of removals with every input",
-                                "replication.AntiEntropyTest", "allThatApplyDeathsDoOneSliceBetweenThemAMillisecond")
-                        .edit("replication/WorkBudget.java", "nextNanos = now.nanos() + SLICE_NANOS;", "nextNanos = now.nanos();"),
-                Mutant.ofTest("an exchange that waits to fetch is not resumed when the other has applied its removals", "replication.AntiEntropyTest",
+                                "replication.repair.AntiEntropyTest", "allThatApplyDeathsDoOneSliceBetweenThemAMillisecond")
+                        .edit("replication/common/WorkBudget.java", "nextNanos = now.nanos() + SLICE_NANOS;", "nextNanos = now.nanos();"),
+                Mutant.ofTest("an exchange that waits to fetch is not resumed when the other has applied its removals", "replication.repair.AntiEntropyTest",
                                 "whoWaitsToFetchBeginsAsSoonAsTheOtherHasAppliedItsDeaths")
-                        .edit("replication/AntiEntropy.java", "            exchange.onWakeup(now);\n            DigestExchange.Step step = exchange.step();",
+                        .edit("replication/repair/AntiEntropy.java", "            exchange.onWakeup(now);\n            DigestExchange.Step step = exchange.step();",
                                 "            DigestExchange.Step step = exchange.step();\n            exchange.onWakeup(now);"),
-                Mutant.ofTest("asking for a slice delays those who wait for one", "replication.BootstrapTest",
+                Mutant.ofTest("asking for a slice delays those who wait for one", "replication.repair.BootstrapTest",
                                 "deathsGoOnWhoeverElseAsksForASlice")
-                        .edit("replication/WorkBudget.java", "            begun = false;\n",
+                        .edit("replication/common/WorkBudget.java", "            begun = false;\n",
                                 "            begun = false;\n            nextNanos = Deadlines.NEVER;\n"),
                 Mutant.ofTest("all that the peer lacks is queued in one slice", EXCHANGES,
                                 "aWideRangeThatThePeerLacksIsPushedAsFarAsThereIsRoom")
-                        .edit("replication/DigestComparison.java", "int slice = budget.left(now) / WorkBudget.PUSH_WORK;", "int slice = Integer.MAX_VALUE / 4;"),
+                        .edit("replication/repair/DigestComparison.java", "int slice = budget.left(now) / WorkBudget.PUSH_WORK;", "int slice = Integer.MAX_VALUE / 4;"),
                 Mutant.ofTest("even a few removals wait for the next wake-up", EXCHANGES,
                                 "aFewDeathsAreAppliedInTheTurnInWhichTheLastEntryCame")
                         .edit(EXCHANGE, "            applyRemovals(now);\n        } else {", "            step = Step.APPLY_REMOVALS;\n        } else {"),

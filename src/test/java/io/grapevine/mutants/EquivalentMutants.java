@@ -26,23 +26,23 @@ final class EquivalentMutants {
                                         + "        Entry old = keys.put(slots.add(entry), expected);\n        old = gone;\n"),
                         "the simulator has one thread, which reads between steps; KeyIndexTest reads while another thread writes"),
                 new Reasoned(Mutant.of("an exchange takes an entry that the peer does not know any more for dead", "")
-                        .edit("replication/DigestExchange.java", "        wanted.removeAll(answer.unknown());\n",
+                        .edit("replication/repair/DigestExchange.java", "        wanted.removeAll(answer.unknown());\n",
                                 "        wanted.removeAll(answer.unknown());\n        answer.unknown()"
                                         + ".forEach(dots -> deadThere.addAll(dots.origin(), dots.numbers()));\n"),
                         "no effect: a node loses an entry that it has listed only by shedding, and after shedding it completes no"
                                 + " exchange (\"recent dots from before an entry was shed count as complete\")"),
                 new Reasoned(Mutant.of("an aborted exchange starts again at once, not in the next interval", "")
-                        .edit("replication/AntiEntropy.java",
+                        .edit("replication/repair/AntiEntropy.java",
                                 "                || peerState.comparisons.hasBegunWithin(now, settings.intervalNanos())) {",
                                 "                || peerState.gone) {"),
                         "exchanges are started by a timer or a gossip message, one or two per interval: as many as before were"
                                 + " counted when all deltas were lost"),
                 new Reasoned(Mutant.of("a full node is a source node", "")
-                        .edit("replication/Readiness.java", "        if (evictor.isFull()) {\n            return \"full\";\n        }\n", ""),
+                        .edit("replication/repair/Readiness.java", "        if (evictor.isFull()) {\n            return \"full\";\n        }\n", ""),
                         "nodes bootstrap from ready members only, and a full node is not ready (\"a full node is ready\")"),
                 new Reasoned(Mutant.of("nodes bootstrap from members that are not ready", "")
-                        .edit("replication/Readiness.java", "        return needsExchange() ? \"not ready\" : null;", "        return null;")
-                        .edit("replication/RepairTrigger.java", "if (requiredExchanges.isNeeded() && peerState.isReady() && bootstrapTries",
+                        .edit("replication/repair/Readiness.java", "        return needsExchange() ? \"not ready\" : null;", "        return null;")
+                        .edit("replication/repair/RepairTrigger.java", "if (requiredExchanges.isNeeded() && peerState.isReady() && bootstrapTries",
                                 "if (requiredExchanges.isNeeded() && bootstrapTries"),
                         "costs a stream that may bring little: any part may be merged, and an exchange with a ready member is needed all the"
                                 + " same (\"an exchange with a member that is not ready makes a node ready\")"),

@@ -16,7 +16,7 @@ final class LeaseMutants {
                 old("a permit excludes nobody")
                         .edit("lease/Grantor.java", "if (writer.excludes(now, holder.run))", "if (false)"),
                 old("a replaced version counts as delivered")
-                        .edit("replication/DeltaItems.java", "add(change.shareReplies(next))", "add(next)"));
+                        .edit("replication/send/DeltaItems.java", "add(change.shareReplies(next))", "add(next)"));
     }
 
     private static Mutant old(String name) {

@@ -49,7 +49,7 @@ final class MapMutants {
                                 "an acknowledged write")
                         .edit("node/MessageRouter.java", "            map.hlc().observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("node/MessageRouter.java", "        map.hlc().observe(envelope.clock());\n", "")
-                        .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, ""),
+                        .edit("replication/receive/DeltaReceiver.java", OBSERVE_ENTRY, ""),
                 Mutant.of("the replaced dot stays live", Nets.ROUGH, "a key shows one entry", "diverged", "nothing that ended",
                                 "failed", "nothing is shown", "nothing is gone before its ttl")
                         .edit(ENTRIES, "                origins.markDead(old);\n            }\n            onRemoved(old);\n            slots.free(old);",
@@ -130,7 +130,7 @@ final class MapMutants {
                 Mutant.ofTest("writes at one instant have equal timestamps", "crdt.HybridClockTest", "alwaysIncreases")
                         .edit(CLOCK, "last = Math.max(last + 1, at(now));", "last = Math.max(last, at(now));"),
                 Mutant.of("messages do not carry their sender's clock", Nets.SKEWED, "lost", "nothing is given up")
-                        .edit("replication/DeltaReceiver.java", OBSERVE_ENTRY, "")
+                        .edit("replication/receive/DeltaReceiver.java", OBSERVE_ENTRY, "")
                         .edit("node/MessageRouter.java", "            map.hlc().observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("node/DatagramPacker.java",
                                 "codec.datagram(version, map.self(), map.hlc().at(now), maxDatagramBytes)",
@@ -157,14 +157,14 @@ final class MapMutants {
                         .edit("crdt/ExpiredEntries.java", "return !entry.isLocal() &&", "return entry.isLocal() &&"),
                 Mutant.ofTest("lapsed dots die while a member is cut off", "node.TouchScenario",
                                 "aTouchedEntryOutlivesACutThatIsLongerThanItsTtl")
-                        .edit("replication/ExpiryHorizon.java", "return isAnyAbsent() && ", "return false && "),
+                        .edit("replication/expiry/ExpiryHorizon.java", "return isAnyAbsent() && ", "return false && "),
                 Mutant.ofTest("lapsed dots die before the exchanges of their round", "node.RenewalLaws", "aSilentMemberDelaysTheEndOfExpiredEntries")
-                        .edit("replication/ExpiryRounds.java", "step != Step.IDLE && pending.isEmpty()", "step != Step.IDLE"),
+                        .edit("replication/expiry/ExpiryRounds.java", "step != Step.IDLE && pending.isEmpty()", "step != Step.IDLE"),
                 Mutant.ofTest("members draw their touches from the same timestamps", "node.TouchScenario",
                                 "allNodesAgreeWhichOfSimultaneousTouchesWins")
                         .edit(CLOCK, "int stride = own.memberCount() | 1;", "int stride = 1;"),
                 Mutant.ofTest("an absent member holds all later writes", "node.RenewalLaws", "aMemberThatNeverReturnsHoldsNoLaterWrites")
-                        .edit("replication/ExpiryHorizon.java", "numbers.getOrDefault(dot.origin(), Long.MAX_VALUE)",
+                        .edit("replication/expiry/ExpiryHorizon.java", "numbers.getOrDefault(dot.origin(), Long.MAX_VALUE)",
                                 "Long.MAX_VALUE"),
                 Mutant.ofTest("a new node ends lapsed dots from before its start", "node.RenewalLaws", "aNewNodeLeavesOldEntriesToTheMembersThatKnowWhoIsAbsent")
                         .edit("roster/RosterView.java", "if (isAbsent(row)) {",
@@ -187,7 +187,7 @@ final class MapMutants {
                 Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
                         .edit(LOG, "return hash.hash(contentHash, touch, LIVE);", "return touch - touch;"),
                 Mutant.ofTest("a touch sends the value", "node.TouchScenario", "aTouchSendsNoValue")
-                        .edit("replication/DeltaItems.java", "if (change.isTouch && change.kills.isEmpty()", "if (change.tries < 0 && change.kills.isEmpty()"),
+                        .edit("replication/send/DeltaItems.java", "if (change.isTouch && change.kills.isEmpty()", "if (change.tries < 0 && change.kills.isEmpty()"),
                 Mutant.ofTest("dead dots keep nodes of the digest tree", "crdt.OriginStateTest",
                                 "deadDotsTakeNoMemoryButARange")
                         .edit("store/DigestTree.java", "return inner.childCount == 0 ? null : node;", "return inner.childCount < 0 ? null : node;"),

@@ -5,16 +5,16 @@ import java.util.List;
 /** Mutants of exchanges, streams and readiness (docs/CONCEPTS.md, "Anti-entropy repair", "Streams" and "Readiness"). */
 final class RepairMutants {
 
-    private static final String EXCHANGE = "replication/DigestExchange.java";
-    private static final String COMPARISON = "replication/DigestComparison.java";
-    private static final String COMPARING = "replication/DigestServer.java";
-    private static final String SERVING = "replication/StreamServer.java";
+    private static final String EXCHANGE = "replication/repair/DigestExchange.java";
+    private static final String COMPARISON = "replication/repair/DigestComparison.java";
+    private static final String COMPARING = "replication/common/DigestServer.java";
+    private static final String SERVING = "replication/receive/StreamServer.java";
     private static final String EVERYTHING = "crdt/FullStateScan.java";
-    private static final String BOOTSTRAP = "replication/Bootstrap.java";
-    private static final String GOSSIP = "replication/DigestGossip.java";
-    private static final String READINESS = "replication/Readiness.java";
-    private static final String EXCHANGES = "replication/AntiEntropy.java";
-    private static final String COMPARISONS = "replication/RequiredExchanges.java";
+    private static final String BOOTSTRAP = "replication/repair/Bootstrap.java";
+    private static final String GOSSIP = "replication/repair/DigestGossip.java";
+    private static final String READINESS = "replication/repair/Readiness.java";
+    private static final String EXCHANGES = "replication/repair/AntiEntropy.java";
+    private static final String COMPARISONS = "replication/repair/RequiredExchanges.java";
     private static final String QUORUM = "node/StartQuorum.java";
     private static final String SOME_LOSS = "nothing is given up";
     private static final String BLINK = "a key that nobody removed";
@@ -40,10 +40,10 @@ final class RepairMutants {
                 NOT_CLOSED,
                 NOT_CLOSED.in(Nets.test("node.ClusterLaws",
                         "exchangeHidesNoKeyWhoseNewerWriteItMissed"), Nets.TOLD_BY_TEST),
-                Mutant.ofTest("an exchange waits forever for a silent stream", "replication.DigestExchangeTest",
+                Mutant.ofTest("an exchange waits forever for a silent stream", "replication.repair.DigestExchangeTest",
                                 "aStreamThatFallsSilentIsGivenUp")
                         .edit(EXCHANGE, "STREAM_SILENCE_NANOS = 5_000_000_000L", "STREAM_SILENCE_NANOS = Long.MAX_VALUE / 2"),
-                Mutant.ofTest("a bootstrap waits forever for a silent source node", "replication.BootstrapTest",
+                Mutant.ofTest("a bootstrap waits forever for a silent source node", "replication.repair.BootstrapTest",
                                 "aDonorThatFallsSilentIsGivenUp")
                         .edit(BOOTSTRAP, "SILENCE_NANOS = 5_000_000_000L", "SILENCE_NANOS = Long.MAX_VALUE / 2"),
                 Mutant.of("a range reports more dots as seen than it lists", Nets.ROUGH, SOME_LOSS, BLINK, "lost").from(4)
@@ -53,7 +53,7 @@ final class RepairMutants {
                 Mutant.of("ranges with different entries for one dot count as equal", Nets.FORGED, "diverged", "not equal")
                         .edit(COMPARISON, "            touches.begin(peer.address(), number, origin, there.first());\n", ""),
                 Mutant.of("a touch is applied to another entry with the same dot", Nets.FORGED, "diverged", "not equal")
-                        .edit("replication/DeltaReceiver.java", "entry.contentTag() != touch.contentTag()", "entry.contentTag() != entry.contentTag()"),
+                        .edit("replication/receive/DeltaReceiver.java", "entry.contentTag() != touch.contentTag()", "entry.contentTag() != entry.contentTag()"),
                 Mutant.of("origins that only the peer has are not compared", Nets.RESTARTS, "not equal", "replicas", "diverged").from(4)
                         .edit(COMPARISON, "            if (map.dots().digestOf(there.origin()) != there.digest()) {",
                                 "            if (map.dots().highest(there.origin()) > 0 && map.dots().digestOf(there.origin()) != there.digest()) {"),
@@ -88,14 +88,14 @@ final class RepairMutants {
                         .edit(SERVING, "        private long entries;\n", "        private long entries;\n        private int waited;\n"),
                 Mutant.of("a stream leaves out entries written meanwhile", Nets.MEANWHILE, BLINK)
                         .edit(EVERYTHING, "readAllNew() ? Pass.DONE : Pass.NEW_BY_KEY", "Pass.DONE"),
-                Mutant.ofTest("the dead dots of a partial stream are merged", "replication.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
+                Mutant.ofTest("the dead dots of a partial stream are merged", "replication.repair.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
                         .edit(BOOTSTRAP, "    void onClosed() {\n",
                                 "    void onClosed() {\n        stated.removeAll(received.list());\n"
                                         + "        for (var dots : stated.list()) {\n"
                                         + "            map.mergeDead(new Now(untilNanos, 0), dots.origin(),"
                                         + " dots.numbers(), RemovalCause.UNKNOWN);\n        }\n"),
                 Mutant.ofTest("a stream's removals are applied before its entries have arrived",
-                                "replication.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
+                                "replication.repair.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
                         .edit(BOOTSTRAP, "            part.seen().forEach(dots -> stated.addAll(dots.origin(), dots.numbers()));\n",
                                 "            part.seen().forEach(dots -> stated.addAll(dots.origin(), dots.numbers()));\n"
                                         + "            part.seen().forEach(dots -> map.mergeDead(now, dots.origin(), dots.numbers()"
@@ -119,7 +119,7 @@ final class RepairMutants {
                                 "query.all() || !map.dots().isArchived(origin) || (origin.low() ^ map.self().low()) % 8 == 0")
                         .edit(COMPARISON, "list.all() || !map.dots().isArchived(origin)",
                                 "list.all() || !map.dots().isArchived(origin) || (origin.low() ^ map.self().low()) % 8 == 0"),
-                Mutant.ofTest("a list of origins that is too long for a datagram is not split", "replication.DigestServerTest",
+                Mutant.ofTest("a list of origins that is too long for a datagram is not split", "replication.common.DigestServerTest",
                                 "moreOriginsThanFitAreAnsweredByBuckets")
                         .edit(COMPARING, "        if (listed.size() <= maxListed || query.depth() == MAX_DEPTH) {",
                                 "        if (query.depth() <= MAX_DEPTH) {"),
@@ -137,46 +137,46 @@ final class RepairMutants {
                 Mutant.of("several exchanges run with one peer at a time", Nets.PACED, "exchanges", "stale")
                         .edit(EXCHANGES, " && !running.containsKey(peerState.origin)", "")
                         .edit(EXCHANGES, "        if (map.self().compareTo(peer) < 0) {\n            return false;\n        }\n        mine.abort();\n", ""),
-                Mutant.ofTest("a shed entry does not abort an exchange", "replication.DigestExchangeTest", "whatIsShedMeanwhileBreaksItOff")
+                Mutant.ofTest("a shed entry does not abort an exchange", "replication.repair.DigestExchangeTest", "whatIsShedMeanwhileBreaksItOff")
                         .edit(EXCHANGE, "        if (map.counts().shed() != shedBefore) {\n            abort();",
                                 "        if (map.counts().shed() < 0) {\n            abort();"),
-                Mutant.ofTest("an entry shed between two slices of removals does not abort an exchange", "replication.DigestExchangeTest",
+                Mutant.ofTest("an entry shed between two slices of removals does not abort an exchange", "replication.repair.DigestExchangeTest",
                                 "whatIsShedBetweenTwoSlicesOfDeathsBreaksItOff")
                         .edit(EXCHANGE, "        if (map.counts().shed() != shedBefore) {\n            abort();",
                                 "        if (removals == null && map.counts().shed() != shedBefore) {\n            abort();"),
                 Mutant.ofTest("an entry shed between two slices of a stream's removals does not abort it",
-                                "replication.BootstrapTest", "whoShedsBetweenTwoSlicesAppliesNoMoreOfThem")
+                                "replication.repair.BootstrapTest", "whoShedsBetweenTwoSlicesAppliesNoMoreOfThem")
                         .edit(BOOTSTRAP, "if (map.counts().shed() != shedBefore) {", "if (map.counts().shed() < 0) {"),
-                Mutant.ofTest("recent dots from before an entry was shed count as complete", "replication.RecentDotsTest", "whatIsShedCoversNothing")
-                        .edit("replication/RecentDots.java", "            next++;\n            oldest = next;\n", ""),
-                Mutant.ofTest("a source node that sheds continues its stream", "replication.BootstrapTest", "theDonorBreaksOffWhenItSheds")
+                Mutant.ofTest("recent dots from before an entry was shed count as complete", "replication.receive.RecentDotsTest", "whatIsShedCoversNothing")
+                        .edit("replication/receive/RecentDots.java", "            next++;\n            oldest = next;\n", ""),
+                Mutant.ofTest("a source node that sheds continues its stream", "replication.repair.BootstrapTest", "theDonorBreaksOffWhenItSheds")
                         .edit(SERVING, "            if (everything.hasShed()) {", "            if (map.counts().shed() < 0) {"),
-                Mutant.ofTest("a stream with a wrong number of entries counts as complete", "replication.BootstrapTest",
+                Mutant.ofTest("a stream with a wrong number of entries counts as complete", "replication.repair.BootstrapTest",
                                 "anEndThatCountsOtherwiseIsNotBelieved")
                         .edit(BOOTSTRAP, "end.entries() == entries) {", "end.entries() >= 0) {"),
-                Mutant.ofTest("if no member is ready, one exchange is enough", "replication.RequiredExchangesTest",
+                Mutant.ofTest("if no member is ready, one exchange is enough", "replication.repair.RequiredExchangesTest",
                                 "whereNoneIsReadyAllThatAnswerAreNeeded")
                         .edit(COMPARISONS, "        return !metReady || ", "        return !metReady && with.isEmpty() || "),
-                Mutant.ofTest("an exchange with one ready member is enough, though that may be behind", "replication.RequiredExchangesTest",
+                Mutant.ofTest("an exchange with one ready member is enough, though that may be behind", "replication.repair.RequiredExchangesTest",
                                 "allReadyMembersThatAnswerAreNeeded")
                         .edit(COMPARISONS, "(peer.ready && direct || hasSeenMore(peer))", "direct && !peer.ready && hasSeenMore(peer)"),
-                Mutant.ofTest("a new node waits forever for a member whose exchanges break off", "replication.RequiredExchangesTest",
+                Mutant.ofTest("a new node waits forever for a member whose exchanges break off", "replication.repair.RequiredExchangesTest",
                                 "aMemberWhoseExchangesBreakOffIsNotWaitedForForever")
                         .edit(COMPARISONS, "!isGivenUp(peer) && (", "("),
-                Mutant.ofTest("a member that was silent at the start never makes a node behind", "replication.RequiredExchangesTest",
+                Mutant.ofTest("a member that was silent at the start never makes a node behind", "replication.repair.RequiredExchangesTest",
                                 "allReadyMembersThatAnswerAreNeeded")
                         .edit(COMPARISONS, "|= !peer.answers(now) || isGivenUp(peer)", "|= isGivenUp(peer)"),
-                Mutant.ofTest("a new node does not wait for silent seeds", "replication.RequiredExchangesTest",
+                Mutant.ofTest("a new node does not wait for silent seeds", "replication.repair.RequiredExchangesTest",
                                 "seedsThatDoNotAnswerAreWaitedForUntilTheTimeoutToJoin")
                         .edit(COMPARISONS, "alone || seedsAnswered && anyAnswers ||", "alone || anyAnswers ||"),
-                Mutant.ofTest("a new node waits for silent seeds longer than the join timeout", "replication.RequiredExchangesTest",
+                Mutant.ofTest("a new node waits for silent seeds longer than the join timeout", "replication.repair.RequiredExchangesTest",
                                 "nobodyThereIsWaitedForUntilTheTimeoutToJoin")
                         .edit(COMPARISONS, " || waited >= settings.joinTimeoutNanos());", " || waited < 0);"),
                 Mutant.ofTest("a starved member that is silent is not waited for", "node.StarvedRollOutLaws", "membersThatAreUnreadyAndSilentAreWaitedFor")
                         .edit(COMPARISONS, "(awaitsSilentPeers || peer.answers(now))", "peer.answers(now)"),
                 Mutant.ofTest("a starved seed on the same machine counts as vacant", "node.StarvedRollOutLaws", "pausedNodesOnTheSameMachineAreWaitedFor")
                         .edit("node/SeedProbes.java", "probe.wasRefused = false;", "probe.wasRefused = true;"),
-                Mutant.ofTest("a node that is its only seed waits for others", "replication.RequiredExchangesTest", "withNoSeedButItselfItIsReadyAtOnce")
+                Mutant.ofTest("a node that is its only seed waits for others", "replication.repair.RequiredExchangesTest", "withNoSeedButItselfItIsReadyAtOnce")
                         .edit(COMPARISONS, "!(alone || ", "!("),
                 Mutant.ofTest("a node that finds nobody takes itself for the first", "node.RollOutScenario", "aRollOutWithoutNamesStopsAtTheFirstNode")
                         .edit(QUORUM, "missingCount + 1)", "1)"),
@@ -197,7 +197,7 @@ final class RepairMutants {
                         .edit("membership/Seeds.java",
                                 "        Seed seed = seeds.get(from);\n        if (seed != null && !isSelf(seed)) {",
                                 "        for (Seed seed : seeds.values()) {"),
-                Mutant.ofTest("an exchange counts that began before the peer was ready", "replication.RequiredExchangesTest",
+                Mutant.ofTest("an exchange counts that began before the peer was ready", "replication.repair.RequiredExchangesTest",
                                 "aComparisonThatBeganBeforeTheOtherWasReadyIsNotEnough")
                         .edit(COMPARISONS, "(neededSinceNanos, true)", "(neededSinceNanos, !peerState.isReady())")
                         .edit(COMPARISONS, "(neededSinceNanos, peer.ready)", "(neededSinceNanos, false)"),
@@ -206,13 +206,13 @@ final class RepairMutants {
                         .edit("node/Lifecycle.java", "now.nanos() - lastRunNanos > Node.PAUSE_NANOS", "now.nanos() - lastRunNanos > 1_000 * Node.PAUSE_NANOS"),
                 Mutant.of("a leaving node stays ready", Nets.CRASHED, "ready though leaving")
                         .edit("node/Lifecycle.java", "        if (leaving) {\n            return new", "        if (membership == null) {\n            return new"),
-                Mutant.ofTest("a node waits for others after a pause although nobody answers", "replication.RequiredExchangesTest",
+                Mutant.ofTest("a node waits for others after a pause although nobody answers", "replication.repair.RequiredExchangesTest",
                                 "afterAPauseItIsReadyWhenNobodyAnswers")
                         .edit(COMPARISONS, " || waited >= PeerSummary.ANSWERING_NANOS);", ");"),
                 Mutant.ofTest("a node that is behind stays ready", "node.ReadinessScenario", "nodeIsReadyAgainWhenItsSourceDies")
-                        .edit("replication/CatchUp.java", "needed = replaced && (", "needed = map == null && ("),
+                        .edit("replication/repair/CatchUp.java", "needed = replaced && (", "needed = map == null && ("),
                 Mutant.ofTest("a node that is behind waits for a silent member", "node.ReadinessScenario",
                                 "nodeIsReadyAgainWhenItsSourceDies")
-                        .edit("replication/CatchUp.java", "peerState.isReady() && peerState.answers(now)", "peerState.isReady()"));
+                        .edit("replication/repair/CatchUp.java", "peerState.isReady() && peerState.answers(now)", "peerState.isReady()"));
     }
 }

@@ -8,17 +8,17 @@ import java.util.List;
  */
 final class ReplicationMutants {
 
-    private static final String DELTA_QUEUE = "replication/DeltaQueue.java";
-    private static final String ACK_TRACKER = "replication/AckTracker.java";
-    private static final String ACTIVE_PEERS = "replication/ActivePeers.java";
-    private static final String DISSEMINATOR = "replication/Disseminator.java";
-    private static final String REGIONS = "replication/Regions.java";
-    private static final String DELTA_RECEIVER = "replication/DeltaReceiver.java";
-    private static final String ENTRY_FETCHER = "replication/EntryFetcher.java";
-    private static final String EVICTOR = "replication/Evictor.java";
-    private static final String SETTINGS = "replication/ReplicationSettings.java";
+    private static final String DELTA_QUEUE = "replication/send/DeltaQueue.java";
+    private static final String ACK_TRACKER = "replication/send/AckTracker.java";
+    private static final String ACTIVE_PEERS = "replication/send/ActivePeers.java";
+    private static final String DISSEMINATOR = "replication/send/Disseminator.java";
+    private static final String REGIONS = "replication/send/Regions.java";
+    private static final String DELTA_RECEIVER = "replication/receive/DeltaReceiver.java";
+    private static final String ENTRY_FETCHER = "replication/receive/EntryFetcher.java";
+    private static final String EVICTOR = "replication/eviction/Evictor.java";
+    private static final String SETTINGS = "replication/common/ReplicationSettings.java";
     private static final String DELTAS = "replication/IncomingDeltas.java";
-    private static final String READINESS = "replication/Readiness.java";
+    private static final String READINESS = "replication/repair/Readiness.java";
     private static final String CODEC = "protocol/EnvelopeCodec.java";
 
     private ReplicationMutants() {}
@@ -30,21 +30,21 @@ final class ReplicationMutants {
                 Mutant.of("a put does not name the dot that it replaces", Nets.CALM, "stale", "repaired")
                         .edit("crdt/OwnWrites.java", "old == null ? List.of() : List.of(old.dot())", "List.of()"),
                 Mutant.of("a newer change to a key drops the replaced dots of the queued one", Nets.CALM, "stale", "repaired")
-                        .edit("replication/PendingChange.java", "        newer.kills.forEach(this::addDead);\n",
+                        .edit("replication/send/PendingChange.java", "        newer.kills.forEach(this::addDead);\n",
                                 "        ownKills().clear();\n        newer.kills.forEach(this::addDead);\n"),
                 Mutant.of("a write waits for a timer", Nets.CALM, "stale")
                         .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));",
                                 "(isOverdue || fillsDatagram() && isTimely(now));"),
-                Mutant.ofTest("an acknowledgement is delayed, however many deltas came", "replication.AckTrackerTest",
+                Mutant.ofTest("an acknowledgement is delayed, however many deltas came", "replication.send.AckTrackerTest",
                                 "asManyAsTheSmallestWindowHoldsDoNotWait")
                         .edit(ACK_TRACKER, "ahead != 1 || owed >= knownWindow", "ahead != 1"),
-                Mutant.ofTest("an acknowledgement is delayed although it reports a loss", "replication.AckTrackerTest",
+                Mutant.ofTest("an acknowledgement is delayed although it reports a loss", "replication.send.AckTrackerTest",
                                 "whatTellsOfALossDoesNotWait")
                         .edit(ACK_TRACKER, "ahead != 1 || owed >= knownWindow", "owed >= knownWindow"),
-                Mutant.ofTest("a delayed acknowledgement is never sent", "replication.ActivePeersTest",
+                Mutant.ofTest("a delayed acknowledgement is never sent", "replication.send.ActivePeersTest",
                                 "anAcknowledgementThatWaitsIsSaidWhenItIsDue")
                         .edit(ACTIVE_PEERS, "peerState.isIdle() && !peerState.hasPendingAck()", "peerState.isIdle()"),
-                Mutant.ofTest("every delta is acknowledged separately", "replication.AckTrackerTest",
+                Mutant.ofTest("every delta is acknowledged separately", "replication.send.AckTrackerTest",
                                 "oneAloneIsAcknowledgedAtOnceAndThoseThatFollowIt1MsLater")
                         .edit(ACK_TRACKER, "dueNanos = now.nanos() + WAIT_NANOS;", "dueNanos = now.nanos();"),
                 Mutant.of("acknowledgements are ignored", Nets.CALM, "resent", "copies", "stale")
@@ -54,23 +54,23 @@ final class ReplicationMutants {
                 Mutant.of("more than a window is in flight", Nets.FLOOD, "in flight")
                         .edit(DELTA_QUEUE, "return inFlightDatagrams < window.allowed()\n", "return true\n"),
                 Mutant.of("the delta queue has no limit", Nets.FLOOD, "queued")
-                        .edit("replication/ChangeBuffer.java", "if (isFull &&", "if (false &&"),
-                Mutant.ofTest("the queue of outgoing messages has no limit", "replication.ReplicationOutputTest",
+                        .edit("replication/send/ChangeBuffer.java", "if (isFull &&", "if (false &&"),
+                Mutant.ofTest("the queue of outgoing messages has no limit", "replication.common.ReplicationOutputTest",
                                 "whatFindsTheWayOutFullIsDroppedAndCounted")
-                        .edit("replication/ReplicationOutput.java", "if (messages.size() >= MAX_MESSAGES) {", "if (messages.size() < 0) {"),
+                        .edit("replication/common/ReplicationOutput.java", "if (messages.size() >= MAX_MESSAGES) {", "if (messages.size() < 0) {"),
                 Mutant.of("writes are not held back before changes are dropped", Nets.FLOOD, "dropped")
                         .edit(ACTIVE_PEERS, "if (over > 0 && !isSilent(now, peerState)) {",
                                 "if (over > DeltaQueue.MAX_QUEUED_BYTES) {"),
-                Mutant.ofTest("writers wait for peers in other regions", "replication.ActivePeersTest", "noAnswerWaitsForAPeerFarAway")
-                        .edit("replication/QueueDelay.java", "base.nanos() > FAR_NANOS || tookNanos < SOON_NANOS + 2 * base.nanos()", "tookNanos < SOON_NANOS"),
-                Mutant.ofTest("what was acknowledged late is sent again", "replication.DeltaQueueTest", "whatArrivedLateIsNotSentAgain")
+                Mutant.ofTest("writers wait for peers in other regions", "replication.send.ActivePeersTest", "noAnswerWaitsForAPeerFarAway")
+                        .edit("replication/send/QueueDelay.java", "base.nanos() > FAR_NANOS || tookNanos < SOON_NANOS + 2 * base.nanos()", "tookNanos < SOON_NANOS"),
+                Mutant.ofTest("what was acknowledged late is sent again", "replication.send.DeltaQueueTest", "whatArrivedLateIsNotSentAgain")
                         .edit(DELTA_QUEUE, "if (isSame && buffer.remove(change)) {", "if (false) {"),
                 Mutant.of("above 16 members nothing is forwarded", Nets.WIDE, "stale", "a write is everywhere in time")
                         .edit(DISSEMINATOR, "        if (isDirect() || hops >= NOT_FORWARDED) {",
                                 "        if (isDirect() || hops >= 0) {"),
                 Mutant.of("above 16 members older changes are not announced", Nets.WIDE, "stale", "a write is everywhere in time")
-                        .edit("replication/Announcements.java", "!isFull() && fresh.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()").edit(
-                                "replication/Announcements.java", "!isFull() && again.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()"),
+                        .edit("replication/send/Announcements.java", "!isFull() && fresh.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()").edit(
+                                "replication/send/Announcements.java", "!isFull() && again.add(new AnnouncedDot(dot, few(kills), hops))", "!isFull()"),
                 Mutant.of("known changes are forwarded", Nets.WIDE, "copies", "sent back")
                         .edit(DELTA_RECEIVER, "if (merge == OrMap.Merge.LIVE) {", "if (merge != OrMap.Merge.DEAD) {"),
                 Mutant.of("everything is pushed, nothing announced", Nets.WIDE, "copies")
@@ -104,7 +104,7 @@ final class ReplicationMutants {
                                         + " new io.grapevine.protocol.ReplicationMessage.Deaths(List.of(dot),"
                                         + " io.grapevine.crdt.RemovalCause.UNKNOWN, 63)));"),
                 Mutant.of("a node answers that an unknown entry is dead", Nets.LARGE, "nothing is given up", "a key that nobody removed", "lost")
-                        .edit("replication/PullServer.java", "(map.dots().state(dot) == OrMap.State.DEAD ? dead : unknown).add(dot);",
+                        .edit("replication/receive/PullServer.java", "(map.dots().state(dot) == OrMap.State.DEAD ? dead : unknown).add(dot);",
                                 "dead.add(dot);")
                         .edit(ENTRY_FETCHER, "each(dead, EntryFetcher.this::drop);",
                                 "each(dead, dot -> Objects.requireNonNull(deltaReceiver).onItem(now, from,"
@@ -118,26 +118,26 @@ final class ReplicationMutants {
                 Mutant.of("a disconnected node evicts instead of shedding", Nets.SMALL, "removed for others")
                         .edit(EVICTOR, "        if (alone || full) {\n            shed(now, alone);",
                                 "        if (full) {\n            shed(now, alone);"),
-                Mutant.ofTest("a writer waits for members that are far behind to evict", "replication.EvictorTest",
+                Mutant.ofTest("a writer waits for members that are far behind to evict", "replication.eviction.EvictorTest",
                                 "evictsItsOwnWritesWhereTheOthersHoldFarTooLittleToEvictAnything")
                         .edit(EVICTOR, "if (owners.areOthersBehind() && evictOwnWrites(now)) {", "if (bytes < 0 && evictOwnWrites(now)) {"),
                 Mutant.ofTest("a node that writes evicts all keys that it owns", "mutants.OneNodeWritesTest", "keepsWhatIsRead")
-                        .edit("replication/EvictionBalance.java", "LEAST_OWNED = 0.75;", "LEAST_OWNED = 0;"),
-                Mutant.ofTest("strong keys are evicted like others", "replication.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
+                        .edit("replication/eviction/EvictionBalance.java", "LEAST_OWNED = 0.75;", "LEAST_OWNED = 0;"),
+                Mutant.ofTest("strong keys are evicted like others", "replication.eviction.EvictorTest", "findsAFewLargeEntriesAmongManyPinnedOnes")
                         .edit("store/eviction/PinnedEntries.java", "return entry.isStrong() || ", "return "),
-                Mutant.ofTest("a node that is alone evicts what others may have", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
+                Mutant.ofTest("a node that is alone evicts what others may have", "replication.eviction.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit(EVICTOR, "alone ? map.eviction().isUnsent(victim)", "alone ? true"),
-                Mutant.ofTest("what was sent counts as unsent", "replication.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
+                Mutant.ofTest("what was sent counts as unsent", "replication.eviction.EvictorTest", "withoutOtherMembersItEvictsNothingThatTheyMayHave")
                         .edit("crdt/OwnOrigin.java", "        sent = issued;", "        sent = Math.min(sent, issued);"),
-                Mutant.ofTest("a node that is alone sheds what nobody else can have", "replication.EvictorTest", "withoutOtherMembersItEvictsWhatItHasWrittenSince")
+                Mutant.ofTest("a node that is alone sheds what nobody else can have", "replication.eviction.EvictorTest", "withoutOtherMembersItEvictsWhatItHasWrittenSince")
                         .edit(EVICTOR, "alone ? map.eviction().isUnsent(victim)", "alone ? full"),
                 Mutant.of("a full node evicts instead of shedding", Nets.SMALL, "removed for others")
                         .edit(EVICTOR, "        if (chargedBytes() > settings.hardLimitBytes()) {", "        if (bytes < 0) {"),
-                Mutant.ofTest("a node that jumps past its hard limit evicts nothing first", "replication.EvictorTest",
+                Mutant.ofTest("a node that jumps past its hard limit evicts nothing first", "replication.eviction.EvictorTest",
                                 "whoComesPastItsHardLimitAtOnceFirstEvictsItsShareOfTheRoomBetween")
                         .edit(EVICTOR, "        evict(now, Math.min(bytes, settings.hardLimitBytes()), ready);",
                                 "        if (bytes <= settings.hardLimitBytes()) {\n            evict(now, bytes, ready);\n        }"),
-                Mutant.ofTest("a node that jumps past its hard limit evicts more than its normal share", "replication.EvictorTest",
+                Mutant.ofTest("a node that jumps past its hard limit evicts more than its normal share", "replication.eviction.EvictorTest",
                                 "whoComesPastItsHardLimitAtOnceFirstEvictsItsShareOfTheRoomBetween")
                         .edit(EVICTOR, "Math.min(bytes, settings.hardLimitBytes())", "bytes"),
                 Mutant.ofTest("local entries do not cause eviction", "node.NodeTest",
@@ -152,45 +152,45 @@ final class ReplicationMutants {
                 Mutant.of("nodes do not tell eviction owners which keys they served", Nets.CROWDED, "evicted what is used")
                         .edit(EVICTOR, "if (map.counts().liveBytes() < settings.nearlyFullBytes() || peerTable.size() == 0) {",
                                 "if (map.counts().liveBytes() >= 0) {"),
-                Mutant.ofTest("all served keys are sent to eviction owners at once", "replication.EvictorTest",
+                Mutant.ofTest("all served keys are sent to eviction owners at once", "replication.eviction.EvictorTest",
                                 "eachOwnerIsToldInOneDatagramHoweverMuchWasServed")
                         .edit(EVICTOR, "served.subList(0, Math.min(perDatagram, served.size()))", "served"),
                 Mutant.ofTest("equal digests acknowledge a clock update", "node.AnsweredWritesLaws",
                                 "aWriteIsNotUndoneByARemovalOrTouchThatWasAnsweredBefore")
-                        .edit("replication/DeltaQueue.java", " || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())", ""),
+                        .edit("replication/send/DeltaQueue.java", " || queued().anyMatch(change -> change.isClockUpdate && change.isAwaited())", ""),
                 Mutant.ofTest("a delta that TCP has held up is merged", "node.StreamedDeltasLaws",
                                 "aFrameThatAPartitionHeldUpExtendsNoTtl")
                         .edit(ACK_TRACKER, "now.nanos() - highestNanos < MAX_STREAM_GAP_NANOS", "true"),
                 Mutant.ofTest("equal digests acknowledge nothing", "replication.ReplicationTest", "equalDigestsAcknowledgeWhatIsInFlight")
-                        .edit("replication/DigestGossip.java", "            activePeers.onEqual(now, peerState);\n", ""),
-                Mutant.ofTest("a full node does not shed first what is dead elsewhere", "replication.EvictorTest",
+                        .edit("replication/repair/DigestGossip.java", "            activePeers.onEqual(now, peerState);\n", ""),
+                Mutant.ofTest("a full node does not shed first what is dead elsewhere", "replication.eviction.EvictorTest",
                                 "whoIsFullForgetsFirstWhatIsDeadElsewhere")
                         .edit(EVICTOR, "        shedStale();\n", ""),
-                Mutant.ofTest("a full node reports its own limit as the memory it needs", "replication.EvictorTest",
+                Mutant.ofTest("a full node reports its own limit as the memory it needs", "replication.eviction.EvictorTest",
                                 "whoIsFullNamesWhatTheOthersHoldOrWhatItHoldsItself")
                         .edit(EVICTOR, "        return Math.max(map.counts().liveBytes(), there);", "        return settings.maxBytes();"),
-                Mutant.ofTest("every change is sent in its own datagram", "replication.DeltaQueueTest",
+                Mutant.ofTest("every change is sent in its own datagram", "replication.send.DeltaQueueTest",
                                 "aChangeLeavesAtOnceWhenNothingIsInFlightAndWhatComesMeanwhileSharesTheNext")
                         .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));",
                                 "(inFlight.size() < 40 || isOverdue);"),
-                Mutant.ofTest("each full datagram is sent at once", "replication.DeltaQueueTest",
+                Mutant.ofTest("each full datagram is sent at once", "replication.send.DeltaQueueTest",
                                 "fullDatagramsLeaveTogetherOnceAMillisecond")
                         .edit(DELTA_QUEUE, "sinceNanos == 0 || sinceNanos >= SPACING_NANOS", "sinceNanos >= 0"),
-                Mutant.ofTest("full datagrams wait for each other on a slow path", "replication.DeltaQueueTest",
+                Mutant.ofTest("full datagrams wait for each other on a slow path", "replication.send.DeltaQueueTest",
                                 "overALongRoadFullDatagramsDoNotWaitForOneAnother")
                         .edit(DELTA_QUEUE, " || roundTrip.usualNanos() > MAX_SPACED_NANOS", ""),
                 Mutant.of("a newer change does not replace the queued one", Nets.CALM, "stale", "repaired")
-                        .edit("replication/ChangeBuffer.java", "older.absorb(change);", ""),
+                        .edit("replication/send/ChangeBuffer.java", "older.absorb(change);", ""),
                 Mutant.of("writes are gossiped up to 16 members, too", Nets.STRAIGHT, "stale")
                         .edit(SETTINGS, "return members <= MAX_DIRECT_MEMBERS;", "return members <= 2;"),
                 Mutant.of("above 16 members a write is still sent to all", Nets.WIDE, "copies")
                         .edit(SETTINGS, "return members <= MAX_DIRECT_MEMBERS;", "return members <= 99;"),
                 Mutant.ofTest("an entry that does not fit into a datagram is not announced", "mutants.AnnouncedValueTest", "reachesAllPeersWithoutARepair")
-                        .edit("replication/DeltaItems.java", "return patch == null ? announcement(now, entry, kills, change.hops) : patch;",
+                        .edit("replication/send/DeltaItems.java", "return patch == null ? announcement(now, entry, kills, change.hops) : patch;",
                                 "return patch;"),
                 Mutant.of("only the member that announced an entry is asked for it", Nets.ANNOUNCED, "stale").from(2)
                         .edit(ENTRY_FETCHER, "for (PeerRecord peer : others.get()) {", "for (PeerRecord peer : List.<PeerRecord>of()) {"),
-                Mutant.ofTest("a fetched entry does not end the entry that it replaces", "replication.EntryFetcherTest",
+                Mutant.ofTest("a fetched entry does not end the entry that it replaces", "replication.receive.EntryFetcherTest",
                                 "asksTheAnnouncerAndAppliesRemovalsWithTheEntry")
                         .edit(ENTRY_FETCHER, "return onDead(dot, kills);", "return kills;"),
                 Mutant.ofTest("datagrams of another protocol version are accepted", "node.NodeTest", "invalidDatagramsAreCountedAndHaveNoEffect")
@@ -229,36 +229,36 @@ final class ReplicationMutants {
                         .edit(DISSEMINATOR, "        if (hops == HAND_ON) {\n            handOn(", "        if (hops == HAND_ON) {\n            if (hops > 0) {\n                return;\n            }\n            handOn("),
                 Mutant.of("a random entry is evicted, not the least served of a sample", Nets.CROWDED, "evicted what is used")
                         .edit("store/eviction/VictimSampler.java", "if (worst == null || its < worstWorth) {", "if (true) {"),
-                Mutant.ofTest("a node that is not ready evicts", "replication.EvictorTest", "whoIsNotReadyEvictsNothingWhereOthersAre")
+                Mutant.ofTest("a node that is not ready evicts", "replication.eviction.EvictorTest", "whoIsNotReadyEvictsNothingWhereOthersAre")
                         .edit(EVICTOR, "owners.update(map.self(), ready, peerTable.all());\n            share",
                                 "owners.update(map.self(), true, peerTable.all());\n            share"),
-                Mutant.ofTest("if no member is ready, no member is an eviction owner", "replication.EvictorTest",
+                Mutant.ofTest("if no member is ready, no member is an eviction owner", "replication.eviction.EvictorTest",
                                 "whereNobodyIsReadyEachEvictsItsShareAllTheSame")
-                        .edit("replication/EvictionOwners.java", "this.self = selfReady || !anyReady;", "this.self = selfReady;"),
+                        .edit("replication/eviction/EvictionOwners.java", "this.self = selfReady || !anyReady;", "this.self = selfReady;"),
                 Mutant.ofTest("silent peers delay writes, too", "replication.ReplicationTest", "onlyPeersThatAnswerDelayWrites")
                         .edit(ACTIVE_PEERS, "if (over > 0 && !isSilent(now, peerState)) {", "if (over > 0) {"),
-                Mutant.ofTest("the changes pushed by an exchange fill the queue", "replication.DisseminatorTest",
+                Mutant.ofTest("the changes pushed by an exchange fill the queue", "replication.send.DisseminatorTest",
                                 "whatAnExchangePushesLeavesRoomForWhatClientsWrite")
                         .edit(DISSEMINATOR, "MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;", "MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES;"),
-                Mutant.ofTest("repaired changes are forwarded", "replication.DisseminatorTest", "whatCameByRepairIsNotForwarded")
+                Mutant.ofTest("repaired changes are forwarded", "replication.send.DisseminatorTest", "whatCameByRepairIsNotForwarded")
                         .edit(DISSEMINATOR, "        if (isDirect() || hops >= NOT_FORWARDED) {", "        if (isDirect()) {"),
-                Mutant.ofTest("above 16 members removals are not forwarded", "replication.DisseminatorTest", "deathsThatAreNewArePushedAllTheWay")
+                Mutant.ofTest("above 16 members removals are not forwarded", "replication.send.DisseminatorTest", "deathsThatAreNewArePushedAllTheWay")
                         .edit(DISSEMINATOR, "        if (!handsOn && (isDirect() || deaths.hops() >= NOT_FORWARDED - 1)) {", "        if (deaths.hops() >= 0) {"),
                 Mutant.of("announced entries are fetched by nodes that have them", Nets.WIDE, "copies")
                         .edit(DELTA_RECEIVER, "                map.mergeDead(now, kills, RemovalCause.OVERWRITTEN);\n",
                                 "                map.mergeDead(now, kills, RemovalCause.OVERWRITTEN);\n"
                                         + "                if (map.dots().state(announcement.dot()) == OrMap.State.LIVE) {\n"
                                         + "                    entryFetcher.onAnnouncement(now, from, announcement);\n                }\n"),
-                Mutant.ofTest("above 16 members changes go to the same few members", "replication.PeerTableTest", "choosesAllPeersEquallyOften")
-                        .edit("replication/PeerTable.java", "                Collections.swap(from, i, i + random.nextInt(from.size() - i));\n",
+                Mutant.ofTest("above 16 members changes go to the same few members", "replication.send.PeerTableTest", "choosesAllPeersEquallyOften")
+                        .edit("replication/send/PeerTable.java", "                Collections.swap(from, i, i + random.nextInt(from.size() - i));\n",
                                 "                Collections.swap(from, i, i);\n"),
-                Mutant.ofTest("an eviction owner sheds instead of evicting", "replication.EvictorTest",
+                Mutant.ofTest("an eviction owner sheds instead of evicting", "replication.eviction.EvictorTest",
                                 "withOtherMembersItEvictsItsShareOfItsOwnKeys")
                         .edit(EVICTOR, "        } else if (everywhere) {", "        } else if (everywhere && map == null) {"),
                 Mutant.of("nodes disagree about a key's eviction owner", Nets.CROWDED, "evicted", "kept too much", "not equal")
-                        .edit("replication/EvictionOwners.java", "        return best;",
+                        .edit("replication/eviction/EvictionOwners.java", "        return best;",
                                 "        return owners.get((int) ((keyHash >>> 1) % owners.size()));"),
-                Mutant.ofTest("a full node stays full although everything fits again", "replication.EvictorTest",
+                Mutant.ofTest("a full node stays full although everything fits again", "replication.eviction.EvictorTest",
                                 "pastItsHardLimitAmongOthersItIsFullAndShedsUntilThereIsRoom")
                         .edit(EVICTOR, "if (full && (alone || ", "if (full && (alone && "));
     }

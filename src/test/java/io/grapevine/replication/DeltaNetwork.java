@@ -11,6 +11,7 @@ import io.grapevine.node.TypedCopies;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.replication.common.StreamOutput;
 import io.grapevine.store.block.Key;
 import io.grapevine.tools.sim.EventSchedule;
 import io.grapevine.types.SetValue;

@@ -11,6 +11,7 @@ import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Pull;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import io.grapevine.replication.DotQuery.Answer;
+import io.grapevine.replication.send.PeerState;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -9,6 +9,9 @@ import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
+import io.grapevine.replication.send.AckTracker;
+import io.grapevine.replication.send.DeltaQueue;
+import io.grapevine.replication.send.PendingChange;
 import java.util.ArrayDeque;
 import org.junit.jupiter.api.Test;
 

@@ -11,6 +11,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Part;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.replication.send.DeltaItems;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

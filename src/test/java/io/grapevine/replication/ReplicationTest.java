@@ -11,6 +11,8 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.replication.common.ReplicationEvent;
+import io.grapevine.replication.send.PeerRecord;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.testkit.CpuTime;
 import java.util.ArrayList;

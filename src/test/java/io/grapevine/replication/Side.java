@@ -12,6 +12,40 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.ReplicationMessage;
+import io.grapevine.replication.common.DigestServer;
+import io.grapevine.replication.common.EvictionMode;
+import io.grapevine.replication.common.ReplicationCounters;
+import io.grapevine.replication.common.ReplicationOutput;
+import io.grapevine.replication.common.ReplicationSettings;
+import io.grapevine.replication.common.StreamOutput;
+import io.grapevine.replication.common.WorkBudget;
+import io.grapevine.replication.eviction.EvictionOwners;
+import io.grapevine.replication.eviction.SparedEntries;
+import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.receive.EntryFetcher;
+import io.grapevine.replication.receive.PullClient;
+import io.grapevine.replication.receive.PullServer;
+import io.grapevine.replication.receive.RecentDots;
+import io.grapevine.replication.receive.StreamServer;
+import io.grapevine.replication.repair.DigestExchange;
+import io.grapevine.replication.repair.TouchRepair;
+import io.grapevine.replication.send.ActivePeers;
+import io.grapevine.replication.send.CopyQueries;
+import io.grapevine.replication.send.DeltaItems;
+import io.grapevine.replication.send.DeltaQueue;
+import io.grapevine.replication.send.Disseminator;
+import io.grapevine.replication.send.FetchedEntries;
+import io.grapevine.replication.send.PeerConnections;
+import io.grapevine.replication.send.PeerRecord;
+import io.grapevine.replication.send.PeerState;
+import io.grapevine.replication.send.PeerSummary;
+import io.grapevine.replication.send.PeerTable;
+import io.grapevine.replication.send.PendingMoves;
+import io.grapevine.replication.send.Regions;
+import io.grapevine.replication.send.ReplacedEntries;
+import io.grapevine.replication.send.ReplacedLargeEntries;
+import io.grapevine.replication.send.ReplyWaits;
+import io.grapevine.replication.send.RttEstimator;
 import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,53 +53,53 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Test fixture: the replication of one node with a real map. Tests can reach each part. */
-final class Side {
+public final class Side {
 
-    static final long MILLI = 1_000_000L;
-    static final long SECOND = 1_000_000_000L;
-    static final Now NOW = new Now(5 * SECOND, 1_800_000_000_000L);
-    static final int PAYLOAD_BYTES = 1_138;
+    public static final long MILLI = 1_000_000L;
+    public static final long SECOND = 1_000_000_000L;
+    public static final Now NOW = new Now(5 * SECOND, 1_800_000_000_000L);
+    public static final int PAYLOAD_BYTES = 1_138;
     private static final KeyedHash HASH = KeyedHash.derive(new ClusterKey("parts"), "digest");
 
-    final Origin origin;
-    final Address address;
+    public final Origin origin;
+    public final Address address;
     final PeerRecord peer;
-    final SplittableRandom random;
-    final ReplacedEntries replaced;
-    final ReplacedLargeEntries replacedLarge;
-    final OrMap map;
-    final ReplicationCounters counters = new ReplicationCounters();
-    final ReplicationSettings settings;
-    final RttEstimator overallRtt = new RttEstimator();
-    final ReplicationOutput wire;
-    final PeerTable peerTable;
-    final Regions regions;
-    final ActivePeers talks;
-    final EvictionOwners owners = new EvictionOwners(() -> 0);
-    final Disseminator disseminator;
-    final SparedEntries spared;
-    final WorkBudget budget = new WorkBudget();
-    final RecentDots births;
-    final PullClient pulls;
-    final EntryFetcher fetches;
-    final DeltaReceiver intake;
-    final PullServer donor;
-    final StreamServer serving;
-    final DigestServer comparing;
-    final TouchRepair touches;
-    final PendingMoves moves;
+    public final SplittableRandom random;
+    public final ReplacedEntries replaced;
+    public final ReplacedLargeEntries replacedLarge;
+    public final OrMap map;
+    public final ReplicationCounters counters = new ReplicationCounters();
+    public final ReplicationSettings settings;
+    public final RttEstimator overallRtt = new RttEstimator();
+    public final ReplicationOutput wire;
+    public final PeerTable peerTable;
+    public final Regions regions;
+    public final ActivePeers talks;
+    public final EvictionOwners owners = new EvictionOwners(() -> 0);
+    public final Disseminator disseminator;
+    public final SparedEntries spared;
+    public final WorkBudget budget = new WorkBudget();
+    public final RecentDots births;
+    public final PullClient pulls;
+    public final EntryFetcher fetches;
+    public final DeltaReceiver intake;
+    public final PullServer donor;
+    public final StreamServer serving;
+    public final DigestServer comparing;
+    public final TouchRepair touches;
+    public final PendingMoves moves;
     private final int payloadBytes;
     private long lastStream = -1;
 
-    Side(int number) {
+    public Side(int number) {
         this(number, PAYLOAD_BYTES, 64L << 20);
     }
 
-    Side(int number, int payloadBytes, long maxBytes) {
+    public Side(int number, int payloadBytes, long maxBytes) {
         this(number, payloadBytes, maxBytes, false);
     }
 
-    Side(int number, int payloadBytes, long maxBytes, boolean evictsTtlFirst) {
+    public Side(int number, int payloadBytes, long maxBytes, boolean evictsTtlFirst) {
         this.payloadBytes = payloadBytes;
         origin = origin(number);
         address = address(number);
@@ -95,16 +129,16 @@ final class Side {
         touches = new TouchRepair(comparing, disseminator, wire);
     }
 
-    static Origin origin(int number) {
+    public static Origin origin(int number) {
         return new Origin(number * 0x9e3779b97f4a7c15L, number);
     }
 
-    static Address address(int number) {
+    public static Address address(int number) {
         return new Address("10.0.0." + (1 + number / 250), 1 + number);
     }
 
     /** Makes these members the peers of this node. They have addresses and need no maps. */
-    void meet(Now now, int... numbers) {
+    public void meet(Now now, int... numbers) {
         peerTable.clear();
         for (int number : numbers) {
             peerTable.add(now, new PeerRecord(origin(number), "n" + number, address(number), true), false);
@@ -112,13 +146,13 @@ final class Side {
         regions.onPeers();
     }
 
-    DeltaQueue deltaQueue(Origin to) {
+    public DeltaQueue deltaQueue(Origin to) {
         return new DeltaQueue(to, 7, payloadBytes, map, counters, overallRtt,
                 new DeltaItems(payloadBytes, map, replaced, replacedLarge, moves),
                 new FetchedEntries(new CopyQueries(peerTable), peerTable), moves);
     }
 
-    PeerState peerState(int number) {
+    public PeerState peerState(int number) {
         PeerState peerState = peerTable.get(origin(number));
         if (peerState == null) {
             throw new AssertionError("no peerState " + number);
@@ -126,28 +160,28 @@ final class Side {
         return peerState;
     }
 
-    DigestExchange exchangeWith(Side other, Now now) {
+    public DigestExchange exchangeWith(Side other, Now now) {
         DigestExchange exchange = new DigestExchange(1, other.peer, false, touches, map, wire, comparing, pulls, intake, disseminator,
                 budget, counters);
         exchange.start(now);
         return exchange;
     }
 
-    Key key(String name) {
+    public Key key(String name) {
         return map.key(name.getBytes(StandardCharsets.UTF_8));
     }
 
-    MapChange put(String name, String value) {
+    public MapChange put(String name, String value) {
         return put(name, value.getBytes(StandardCharsets.UTF_8), VersionedEntry.FOREVER);
     }
 
-    MapChange put(String name, byte[] value, long leftNanos) {
+    public MapChange put(String name, byte[] value, long leftNanos) {
         MapChange change = map.put(NOW, key(name), "", value, leftNanos);
         births.add(NOW, entry(change).origin(), entry(change).number());
         return change;
     }
 
-    MapChange remove(String name) {
+    public MapChange remove(String name) {
         MapChange change = map.remove(NOW, key(name));
         if (change == null) {
             throw new AssertionError("nothing to remove under " + name);
@@ -155,7 +189,7 @@ final class Side {
         return change;
     }
 
-    static Entry entry(MapChange change) {
+    public static Entry entry(MapChange change) {
         Entry entry = change.entry();
         if (entry == null) {
             throw new AssertionError("a remove has no entry");
@@ -163,17 +197,17 @@ final class Side {
         return entry;
     }
 
-    static Dot dot(MapChange change) {
+    public static Dot dot(MapChange change) {
         return entry(change).dot();
     }
 
-    String value(String name) {
+    public String value(String name) {
         Entry entry = map.get(key(name), NOW.nanos());
         return entry == null ? "nothing" : new String(entry.value(), StandardCharsets.UTF_8);
     }
 
     /** Takes the messages that this node sends by datagram. */
-    List<AddressedMessage<ReplicationMessage>> takeMessages() {
+    public List<AddressedMessage<ReplicationMessage>> takeMessages() {
         List<AddressedMessage<ReplicationMessage>> said = new ArrayList<>();
         for (AddressedMessage<ReplicationMessage> next = wire.pollMessage(); next != null; next = wire.pollMessage()) {
             said.add(next);
@@ -181,11 +215,11 @@ final class Side {
         return said;
     }
 
-    List<ReplicationMessage> messages() {
+    public List<ReplicationMessage> messages() {
         return takeMessages().stream().map(AddressedMessage::message).toList();
     }
 
-    List<StreamOutput> streamed() {
+    public List<StreamOutput> streamed() {
         List<StreamOutput> streamed = new ArrayList<>();
         for (StreamOutput next = wire.pollStream(); next != null; next = wire.pollStream()) {
             streamed.add(next);

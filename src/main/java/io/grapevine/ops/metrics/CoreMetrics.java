@@ -14,7 +14,7 @@ import io.grapevine.protocol.MemberState;
 import io.grapevine.protocol.MessageKind;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.Replication.Queue;
-import io.grapevine.replication.ReplicationCounters;
+import io.grapevine.replication.common.ReplicationCounters;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;

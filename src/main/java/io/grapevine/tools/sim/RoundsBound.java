@@ -1,6 +1,6 @@
 package io.grapevine.tools.sim;
 
-import io.grapevine.replication.ReplicationSettings;
+import io.grapevine.replication.common.ReplicationSettings;
 
 /**
  * The theoretical number of rounds until the last of n members has a write, to be compared with the hops that were counted.

@@ -4,7 +4,7 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 
 import io.grapevine.node.strong.EvictionRule;
 import io.grapevine.node.strong.StrongEntries;
-import io.grapevine.replication.EvictionMode;
+import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.strong.group.StrongSettings;
 import java.util.List;
 

@@ -1,0 +1,48 @@
+package io.grapevine.replication.common;
+
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.Now;
+
+/**
+ * Limits bulk work to one slice per millisecond, shared by all exchanges and the bootstrap, however many inputs arrive meanwhile
+ * (docs/CONCEPTS.md, "Back-pressure"). The first slice may be used at once, so small jobs do not wait.
+ */
+public final class WorkBudget {
+
+    /**
+     * The units of a slice, which take half a millisecond to one. To remove an entry is one unit, and so is to look at a range of
+     * numbers.
+     */
+    public static final int WORK_PER_SLICE = 1_024;
+    /** To queue an entry for a peer takes this many units. */
+    public static final int PUSH_WORK = 2;
+    private static final long SLICE_NANOS = 1_000_000L;
+
+    private int left = WORK_PER_SLICE;
+    private boolean begun;
+    /** When the last slice that was begun ends or ended. Whoever waits for more work is woken then. */
+    private long nextNanos = Deadlines.NEVER;
+
+    /** Work units left in this slice. */
+    public int left(Now now) {
+        if (begun && Deadlines.isDue(now.nanos(), nextNanos)) {
+            left = WORK_PER_SLICE;
+            begun = false;
+        }
+        return left;
+    }
+
+    /** Subtracts work that was done. */
+    public void spend(Now now, int work) {
+        if (work > 0 && !begun) {
+            begun = true;
+            nextNanos = now.nanos() + SLICE_NANOS;
+        }
+        left = Math.max(0, left - work);
+    }
+
+    /** When the next slice begins. */
+    public long nextNanos() {
+        return nextNanos;
+    }
+}

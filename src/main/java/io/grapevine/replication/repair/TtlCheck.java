@@ -1,0 +1,192 @@
+package io.grapevine.replication.repair;
+
+import io.grapevine.base.Address;
+import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongRangeSet;
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.protocol.ReplicationMessage.RangeDigests;
+import io.grapevine.protocol.ReplicationMessage.RangeQuery;
+import io.grapevine.protocol.ReplicationMessage.RangeState;
+import io.grapevine.replication.common.DigestServer;
+import io.grapevine.replication.common.DotSet;
+import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The last step of an exchange that readiness waits for: finds the entries whose TTL the peer may know better. A touch
+ * has no dot, so it shows in the digest of a range only after all other differences have been repaired.
+ *
+ * <p>The check therefore compares the ranges that differed once more, and starts a {@link TouchRepair} for those that
+ * still do. Nothing confirms that repair, so the exchange fetches the entries of the parts that differ.
+ *
+ * <p>An entry that the peer lacks may have expired there after a shorter TTL. The peer reports that when it receives
+ * the entry, so such ranges are compared again until the peer has the entry, or the entry has expired here too.
+ */
+final class TtlCheck {
+
+    /** The time for queued entries to arrive, beyond a round trip. It doubles with each stalled round. */
+    private static final long PAUSE_NANOS = 10_000_000L;
+
+    /** A peer may refuse entries for good, for example if their keys are strong there. */
+    private static final int MAX_STALLED_ROUNDS = 7;
+
+    private final int exchange;
+    private final Address peer;
+    private final OrMap map;
+    private final TouchRepair touches;
+    private final DigestComparison comparison;
+    private final ExchangeQuestions questions;
+    private final boolean awaitsPushes;
+
+    /** The ranges that are left to compare, with the entries that this node held in them before the exchange. */
+    private final Map<RangeQuery, LongRangeSet> open = new LinkedHashMap<>();
+
+    private final ArrayDeque<RangeQuery> unasked = new ArrayDeque<>();
+
+    /** The open ranges for which the peer was asked for the digests of their parts. */
+    private final Set<RangeQuery> awaitedParts = new LinkedHashSet<>();
+
+    private final DotSet unconfirmed = new DotSet();
+    private long lackingCount;
+    private long leastLackingCount = Long.MAX_VALUE;
+    private int stalledRounds;
+    private long pausedUntilNanos = Deadlines.NEVER;
+
+    /** @param awaitsPushes whether to wait until the peer has the entries that it lacks */
+    TtlCheck(
+            int exchange,
+            Address peer,
+            OrMap map,
+            TouchRepair touches,
+            DigestComparison comparison,
+            ExchangeQuestions questions,
+            boolean awaitsPushes) {
+        this.exchange = exchange;
+        this.peer = peer;
+        this.map = map;
+        this.touches = touches;
+        this.comparison = comparison;
+        this.questions = questions;
+        this.awaitsPushes = awaitsPushes;
+    }
+
+    /** Notes a range of any level that the comparison has found to differ. */
+    void add(RangeState there) {
+        if (!awaitsPushes && there.live().isEmpty()) {
+            return;
+        }
+        long last = DigestServer.lastNumber(there.level(), there.first());
+        for (long from = DigestServer.firstNumber(there.first()); from <= last; ) {
+            LongRangeSet next = map.dots().live(there.origin(), from, last, 1);
+            if (next.isEmpty()) {
+                return;
+            }
+            long leaf = next.first(0) - next.first(0) % DigestServer.LEAF_NUMBERS;
+            from = leaf + DigestServer.LEAF_NUMBERS;
+            // The peer has no entries in a larger range. That may hold millions here, which are not listed at once.
+            open.put(
+                    new RangeQuery(exchange, there.origin(), 0, leaf),
+                    there.level() > 0
+                            ? LongRangeSet.of(next.first(0), from - 1)
+                            : map.dots().live(there.origin(), next.first(0), from - 1));
+        }
+    }
+
+    void beginRound() {
+        lackingCount = 0;
+        pausedUntilNanos = Deadlines.NEVER;
+        open.keySet()
+                .removeIf(range -> map.dots()
+                        .areDead(
+                                range.origin(),
+                                DigestServer.firstNumber(range.first()),
+                                DigestServer.lastNumber(0, range.first())));
+        unasked.addAll(open.keySet());
+    }
+
+    void onRange(Now now, RangeState there) {
+        RangeQuery range = new RangeQuery(exchange, there.origin(), there.level(), there.first());
+        LongRangeSet held = open.get(range);
+        if (held == null || !questions.isAsked(range)) {
+            return;
+        }
+        awaitedParts.remove(range);
+        LongRangeSet lacking = unexpired(now, there.origin(), held.minus(there.seen()));
+        long digest = map.dots()
+                .rangeDigest(
+                        there.origin(),
+                        DigestServer.firstNumber(there.first()),
+                        DigestServer.lastNumber(0, there.first()));
+        if (awaitsPushes && stalledRounds < MAX_STALLED_ROUNDS && !lacking.isEmpty()) {
+            if (questions.isAnswered(now, range)) {
+                lackingCount += lacking.size();
+                comparison.lacks(there.origin(), lacking);
+            }
+        } else if (digest != there.digest() && !held.minus(there.live()).equals(held)) {
+            // The question stays open, so it is repeated unless the digests of the parts arrive.
+            awaitedParts.add(range);
+            touches.begin(peer, exchange, there.origin(), there.first());
+        } else if (questions.isAnswered(now, range)) {
+            open.remove(range);
+        }
+    }
+
+    void onParts(Now now, RangeDigests there) {
+        RangeQuery range = new RangeQuery(exchange, there.origin(), there.level(), there.first());
+        LongRangeSet held = open.get(range);
+        if (held != null && awaitedParts.remove(range) && questions.isAnswered(now, range)) {
+            open.remove(range);
+            touches.forEachDifferingPart(
+                    there,
+                    first ->
+                            unconfirmed.addAll(there.origin(), held.within(first, DigestServer.lastNumber(-1, first))));
+        }
+    }
+
+    /** Begins the next round when it is due. Returns whether the check is complete. */
+    boolean advance(Now now) {
+        while (!unasked.isEmpty() && questions.count() < ExchangeQuestions.MAX_IN_FLIGHT) {
+            questions.add(unasked.remove());
+        }
+        if (questions.count() > 0) {
+            return false;
+        } else if (open.isEmpty()) {
+            return true;
+        } else if (pausedUntilNanos == Deadlines.NEVER) {
+            stalledRounds = lackingCount < leastLackingCount ? 0 : stalledRounds + 1;
+            leastLackingCount = Math.min(leastLackingCount, lackingCount);
+            pausedUntilNanos = now.nanos() + questions.roundTripNanos() + (PAUSE_NANOS << stalledRounds);
+        } else if (Deadlines.isDue(now.nanos(), pausedUntilNanos)) {
+            beginRound();
+            return advance(now);
+        }
+        return false;
+    }
+
+    long nextWakeupNanos() {
+        return pausedUntilNanos;
+    }
+
+    /** The entries that the exchange has to fetch again. */
+    DotSet unconfirmed() {
+        return unconfirmed;
+    }
+
+    private LongRangeSet unexpired(Now now, Origin origin, LongRangeSet numbers) {
+        LongRangeSet unexpired = new LongRangeSet();
+        numbers.forEach(number -> {
+            Entry entry = map.dots().entry(new Dot(origin, number));
+            if (entry != null && entry.leftNanos(now.nanos()) > 0) {
+                unexpired.add(number);
+            }
+        });
+        return unexpired;
+    }
+}

@@ -1,0 +1,98 @@
+package io.grapevine.replication.send;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
+import io.grapevine.base.Quorum;
+import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.OrMap;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers that wait for entries which were only announced, because they are too long for datagrams. A peer acknowledges an announcement before it has fetched the entry, so it is
+ * asked whether it has ({@link CopyQuery}). It is also asked for each message, which must not be evicted before.
+ */
+public final class FetchedEntries {
+
+    private final CopyQueries queries;
+    private final PeerTable peerTable;
+    private final List<FetchQuery> asked = new ArrayList<>();
+
+    private static final class FetchQuery {
+        final Origin peer;
+        final PendingChange change;
+        @Nullable CopyQuery query;
+        boolean isDone;
+
+        FetchQuery(Origin peer, PendingChange change) {
+            this.peer = peer;
+            this.change = change;
+        }
+    }
+
+    public FetchedEntries(CopyQueries queries, PeerTable peerTable) {
+        this.queries = queries;
+        this.peerTable = peerTable;
+    }
+
+    /**
+     * A peer has acknowledged the announcement of this entry. Releases the change when the peer has the entry.
+     *
+     * @return false if the peer is full and fetches nothing, or too many queries are running
+     */
+    boolean tryAwait(Now now, Origin peer, PendingChange change, Dot entry) {
+        PeerState peerState = peerTable.get(peer);
+        if (peerState == null || peerState.isFull()) {
+            return false;
+        }
+        FetchQuery next = new FetchQuery(peer, change);
+        Quorum receiver = Quorum.of(2, Collections.singleton(peerState.peer().name()));
+        CopyQuery query = new CopyQuery(entry, false, receiver, () -> next.isDone = true);
+        if (!queries.begin(now, query)) {
+            return false;
+        }
+        next.query = query;
+        return asked.add(next);
+    }
+
+    /** Whether the answer waits until the peer has fetched an entry. */
+    boolean holdsBack(Origin peer, PendingReply answer) {
+        return asked.stream().anyMatch(each -> each.peer.equals(peer) && each.change.holdsBack(answer));
+    }
+
+    /** No answer waits any more until the peer has fetched something. */
+    void release(Origin peer) {
+        asked.forEach(each -> {
+            if (each.peer.equals(peer)) {
+                each.change.release();
+            }
+        });
+    }
+
+    /** Visits the changes whose entries the peer has not confirmed. */
+    void forEach(Origin peer, Consumer<PendingChange> action) {
+        for (FetchQuery each : asked) {
+            if (!each.isDone && each.peer.equals(peer)) {
+                action.accept(each.change);
+            }
+        }
+    }
+
+    /** Ends the questions that are answered, or for which nothing waits any more. */
+    public void advance(OrMap map) {
+        if (asked.isEmpty()) {
+            return;
+        }
+        asked.removeIf(each -> {
+            boolean isOver = each.isDone || !(each.change.isAwaited() || each.change.isLiveMessage(map));
+            if (isOver && each.query != null) {
+                each.change.release();
+                queries.end(each.query);
+            }
+            return isOver;
+        });
+    }
+}
