@@ -89,8 +89,8 @@ final class RepairMutants {
                 Mutant.of("a stream leaves out entries written meanwhile", Nets.MEANWHILE, BLINK)
                         .edit(EVERYTHING, "readAllNew() ? Pass.DONE : Pass.NEW_BY_KEY", "Pass.DONE"),
                 Mutant.ofTest("the dead dots of a partial stream are merged", "replication.repair.BootstrapTest", "dotsThatComeBeforeTheEntriesCountOnlyAtTheEnd")
-                        .edit(BOOTSTRAP, "    void onClosed() {\n",
-                                "    void onClosed() {\n        stated.removeAll(received.list());\n"
+                        .edit(BOOTSTRAP, "void onClosed() {\n",
+                                "void onClosed() {\n        stated.removeAll(received.list());\n"
                                         + "        for (var dots : stated.list()) {\n"
                                         + "            map.mergeDead(new Now(untilNanos, 0), dots.origin(),"
                                         + " dots.numbers(), RemovalCause.UNKNOWN);\n        }\n"),
@@ -162,10 +162,10 @@ final class RepairMutants {
                         .edit(COMPARISONS, "(peer.ready && direct || hasSeenMore(peer))", "direct && !peer.ready && hasSeenMore(peer)"),
                 Mutant.ofTest("a new node waits forever for a member whose exchanges break off", "replication.repair.RequiredExchangesTest",
                                 "aMemberWhoseExchangesBreakOffIsNotWaitedForForever")
-                        .edit(COMPARISONS, "!isGivenUp(peer) && (", "("),
+                        .edit(COMPARISONS, "!peer.isGivenUp() && (", "("),
                 Mutant.ofTest("a member that was silent at the start never makes a node behind", "replication.repair.RequiredExchangesTest",
                                 "allReadyMembersThatAnswerAreNeeded")
-                        .edit(COMPARISONS, "|= !peer.answers(now) || isGivenUp(peer)", "|= isGivenUp(peer)"),
+                        .edit(COMPARISONS, "|= !peer.answers(now) || peer.isGivenUp()", "|= peer.isGivenUp()"),
                 Mutant.ofTest("a new node does not wait for silent seeds", "replication.repair.RequiredExchangesTest",
                                 "seedsThatDoNotAnswerAreWaitedForUntilTheTimeoutToJoin")
                         .edit(COMPARISONS, "alone || seedsAnswered && anyAnswers ||", "alone || anyAnswers ||"),
