@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 
 /**
  * Puts nodes on loopback some milliseconds apart, as over several zones. Each node is told to others with a port of this class, which passes on all datagrams and
@@ -30,6 +32,9 @@ public final class DistantNodes implements AutoCloseable {
     private final List<DatagramSocket> told = new ArrayList<>();
     /** Everything that has to be closed: sockets and listening sockets. */
     private final List<Closeable> open = new ArrayList<>();
+    private volatile BiPredicate<Integer, Integer> dropsDatagrams = (from, to) -> false;
+    private volatile IntPredicate stallsStreams = node -> false;
+    private volatile CountDownLatch healed = new CountDownLatch(0);
 
     /**
      * @param ports where the nodes listen
@@ -57,6 +62,24 @@ public final class DistantNodes implements AutoCloseable {
             close();
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Cuts some paths until {@link #heal}, as a firewall that drops packets does.
+     *
+     * @param datagrams by the indexes of the sender and the receiver
+     * @param streams by the node that accepts them, because a port does not tell which node has connected
+     */
+    public void cut(BiPredicate<Integer, Integer> datagrams, IntPredicate streams) {
+        healed = new CountDownLatch(1);
+        dropsDatagrams = datagrams;
+        stallsStreams = streams;
+    }
+
+    public void heal() {
+        dropsDatagrams = (from, to) -> false;
+        stallsStreams = node -> false;
+        healed.countDown();
     }
 
     /** Something that arrives later. An empty one ends the stream. */
@@ -100,6 +123,9 @@ public final class DistantNodes implements AutoCloseable {
                 Late next = late.take();
                 next.await();
                 int sender = ports.indexOf(next.from);
+                if (dropsDatagrams.test(sender, node)) {
+                    continue;
+                }
                 DatagramSocket out = sender < 0 ? in : told.get(sender);
                 try {
                     out.send(new DatagramPacket(next.bytes, next.bytes.length, InetAddress.getLoopbackAddress(), ports.get(node)));
@@ -122,11 +148,11 @@ public final class DistantNodes implements AutoCloseable {
             from.close();
             return;
         }
-        passStream(from, to);
-        passStream(to, from);
+        passStream(node, from, to);
+        passStream(node, to, from);
     }
 
-    private void passStream(Socket from, Socket to) throws IOException {
+    private void passStream(int node, Socket from, Socket to) throws IOException {
         to.setTcpNoDelay(true);
         BlockingQueue<Late> late = new LinkedBlockingQueue<>(1_000);
         start("reads a stream", () -> {
@@ -145,6 +171,9 @@ public final class DistantNodes implements AutoCloseable {
             try {
                 for (Late next = late.take(); next.bytes.length > 0; next = late.take()) {
                     next.await();
+                    if (stallsStreams.test(node)) {
+                        healed.await();
+                    }
                     to.getOutputStream().write(next.bytes);
                 }
             } finally {
@@ -184,6 +213,7 @@ public final class DistantNodes implements AutoCloseable {
 
     @Override
     public void close() {
+        heal();
         synchronized (open) {
             for (Closeable socket : open) {
                 try {

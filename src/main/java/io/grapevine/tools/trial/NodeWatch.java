@@ -13,7 +13,7 @@ final class NodeWatch implements Runnable {
     private static final int ANSWER_MILLIS = 1_000;
     /** Others wait for a node that stands still for a second. Then it is late. */
     private static final long LATE_NANOS = 700_000_000L;
-    /** Above so many members, writes do not wait for others. */
+    /** Above so many members, writes do not wait for others, unless the node says that they do. */
     private static final int MAX_IN_SYNC = 16;
     /** From this part of its memory on, a node may evict entries. */
     private static final double FULL = 0.8;
@@ -23,7 +23,7 @@ final class NodeWatch implements Runnable {
     private final Credentials credentials;
     private final Troubles troubles;
     private final Served served;
-    private final StaleNodesSaySo staleNodes;
+    private final Judges judges;
     private @Nullable SocketConnection connection;
     private String origin = "";
     /** When it was last asked something that it answered. It may have ended right after that. */
@@ -34,12 +34,12 @@ final class NodeWatch implements Runnable {
     private volatile long silentNanos;
     private volatile boolean ended;
 
-    NodeWatch(TestedNode node, Credentials credentials, Troubles troubles, Served served, StaleNodesSaySo staleNodes) {
+    NodeWatch(TestedNode node, Credentials credentials, Troubles troubles, Served served, Judges judges) {
         this.node = node;
         this.credentials = credentials;
         this.troubles = troubles;
         this.served = served;
-        this.staleNodes = staleNodes;
+        this.judges = judges;
     }
 
     @Override
@@ -87,7 +87,8 @@ final class NodeWatch implements Runnable {
             }
             Object view = Json.parse(reply.items().get(1).text());
             onView(view, now);
-            staleNodes.onView(node, view, now);
+            judges.staleNodes().onView(node, view, now);
+            judges.unmarked().onView(node, view, now);
             goodNanos = asked;
             viewedNanos = asked;
             answers = true;
@@ -96,7 +97,7 @@ final class NodeWatch implements Runnable {
                 Command read = Command.exactly(Reply.NOTHING, "HTTP", "GET", "/v1/entries/" + MISSING_KEY);
                 to.send(List.of(read), Ending.STAYS);
                 if (!to.read(read).isError() && !to.wasStale()) {
-                    staleNodes.onUnmarkedRead(node, asked);
+                    judges.staleNodes().onUnmarkedRead(node, asked);
                 }
             }
             if (to.hasEnded()) {
@@ -145,8 +146,9 @@ final class NodeWatch implements Runnable {
         long latest = 0;
         List<?> members = Json.items(view, "members");
         long living = members.stream().filter(NodeWatch::isAlive).count();
+        boolean syncsWrites = living <= MAX_IN_SYNC || Json.text(self, "syncWrites").equals("true");
         for (Object member : members) {
-            boolean isNear = Json.text(member, "region").equals(Json.text(self, "region")) && living <= MAX_IN_SYNC;
+            boolean isNear = Json.text(member, "region").equals(Json.text(self, "region")) && syncsWrites;
             long behind = (long) (1e9 * Json.number(Json.field(member, "behind"), "seconds"));
             latest = Math.max(latest, behind);
             inSync.merge(Json.text(member, "name"), isAlive(member) && isNear && behind < LATE_NANOS, Boolean::logicalOr);

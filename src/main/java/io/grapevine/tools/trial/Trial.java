@@ -83,7 +83,7 @@ public final class Trial {
         long began = System.nanoTime();
         Served served = new Served(began);
         Map<TestedNode, NodeWatch> watches = new LinkedHashMap<>();
-        nodes.forEach(node -> watches.put(node, new NodeWatch(node, credentials, troubles, served, judges.staleNodes())));
+        nodes.forEach(node -> watches.put(node, new NodeWatch(node, credentials, troubles, served, judges)));
         List<Thread> watching = new ArrayList<>(watches.values().stream().map(watch -> start(watch, "trial-watch")).toList());
         List<TestedNode.Address> sentinels = finder.sentinels();
         watching.add(start(() -> judges.sentinels().watch(sentinels, credentials), "trial-sentinels"));
@@ -100,6 +100,9 @@ public final class Trial {
             chores.add(new Races(nodes, credentials, keys.plain(), judges, new SplittableRandom(plan.seed())));
             chores.add(new Retries(nodes, credentials, keys, judges.retries(), new SplittableRandom(plan.seed())));
             chores.add(new QuorumRequests(nodes, credentials, keys.plain(), judges.majorities()));
+            for (TestedNode writer : nodes) {
+                chores.add(new ReadsAfterWrites(writer, nodes, credentials, keys.plain(), judges.unmarked()));
+            }
             if (backups != null) {
                 chores.add(new Restores(backups, caller, nodes, keys, judges.restored(), new SplittableRandom(plan.seed())));
             }

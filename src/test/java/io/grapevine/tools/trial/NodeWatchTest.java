@@ -20,8 +20,8 @@ final class NodeWatchTest {
         TestedNode node = new TestedNode("node-1", new TestedNode.Address("127.0.0.1", port, false), null);
         Credentials credentials = new Credentials("", (SSLSocketFactory) SSLSocketFactory.getDefault());
         Troubles troubles = new Troubles();
-        NodeWatch watch = new NodeWatch(
-                node, credentials, troubles, new Served(System.nanoTime()), new StaleNodesSaySo(troubles));
+        NodeWatch watch =
+                new NodeWatch(node, credentials, troubles, new Served(System.nanoTime()), Judges.with(troubles));
         long silentNanos = System.nanoTime();
         watch.look();
         assertThat(watch.answers()).isFalse();

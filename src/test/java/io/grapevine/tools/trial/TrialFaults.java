@@ -29,22 +29,28 @@ final class TrialFaults {
         DIES,
         /** It reaches no other node, and its clients reach it. */
         IS_CUT_OFF,
+        /** The next {@link PartialCut}. */
+        IS_PARTLY_CUT,
         /** Twice as much other data comes as all nodes have room for. */
         IS_FLOODED
     }
 
+    /** A pattern for the names of the kinds that happen. */
+    private static final String KINDS = System.getProperty("grapevine.trial.faults", ".*");
     private static final int STANDSTILLS = 8;
 
     private final TrialNodes nodes;
     private final Random random;
     private final Deque<Kind> next = new ArrayDeque<>();
     private final NavigableMap<Instant, String> history = new TreeMap<>();
+    private int cutCount;
     /** Counted down at the end: waiting for it is a pause. */
     private final CountDownLatch ended = new CountDownLatch(1);
 
     TrialFaults(TrialNodes nodes, long seed) {
         this.nodes = nodes;
         this.random = new Random(seed);
+        this.cutCount = Math.floorMod(seed, PartialCut.values().length);
     }
 
     /**
@@ -57,7 +63,7 @@ final class TrialFaults {
         while (System.nanoTime() - began < nanos) {
             if (next.isEmpty()) {
                 List<Kind> all = new ArrayList<>(List.of(Kind.values()));
-                all.removeIf(kind -> kind == Kind.IS_FLOODED && !floods);
+                all.removeIf(kind -> kind == Kind.IS_FLOODED && !floods || !kind.name().matches(KINDS));
                 Collections.shuffle(all, random);
                 next.addAll(all);
             }
@@ -105,8 +111,16 @@ final class TrialFaults {
                 pause(500 + random.nextInt(2_500));
                 process.client().must("POST", "/v1/cluster/connect", new byte[0]);
             }
+            case IS_PARTLY_CUT -> cut(PartialCut.values()[cutCount++ % PartialCut.values().length], node);
             case IS_FLOODED -> nodes.fill();
         }
+    }
+
+    private void cut(PartialCut cut, int node) throws InterruptedException {
+        history.put(Instant.now(), "node-" + (node + 1) + " loses " + cut);
+        cut.begin(nodes.network(), node, (node + 1) % TrialNodes.COUNT);
+        pause(2_500 + random.nextInt(2_000));
+        nodes.network().heal();
     }
 
     private void pause(long millis) throws InterruptedException {

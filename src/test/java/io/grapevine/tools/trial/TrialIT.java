@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
  * With {@code -Dgrapevine.trial.full=1}, the nodes are full from the start.
+ * {@code -Dgrapevine.trial.faults=IS_PARTLY_CUT} leaves only cuts of one link, one direction or one protocol.
  *
  * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups, and the trial restores some of its keys.
  *
@@ -103,7 +104,7 @@ final class TrialIT {
                 assertThat(judges.restored().verdict().checks()).as("reads after a successful restore; left out: %s", result.problems()).isPositive();
                 assertThat(judges.sentinels().verdict().checks()).as("comparisons of the sentinels").isPositive();
                 assertThat(List.of(judges.nothingReturns(), judges.laterWrites(), judges.feeds(), judges.races(),
-                        judges.retries()))
+                        judges.retries(), judges.unmarked()))
                         .allSatisfy(judge -> assertThat(judge.verdict().checks()).isPositive());
                 assertThat(judges.oneOrder().swapCount()).as("successful writes with If-Match").isPositive();
                 assertThat(judges.sideEffects().verdict().checks()).as("side effects of strong scripts that were seen").isPositive();

@@ -163,6 +163,10 @@ final class TrialNodes implements AutoCloseable {
         return new TrialPlan.Prefixes(List.of(ONE_WRITER), List.of(ATOMIC), server == null ? List.of() : List.of(SOURCE));
     }
 
+    DistantNodes network() {
+        return distance;
+    }
+
     NodeProcess process(int node) {
         return processes[node];
     }
