@@ -1093,7 +1093,6 @@
                 <include>io/grapevine/config/StrongConfig.java</include>
                 <include>io/grapevine/config/TlsConfig.java</include>
                 <include>io/grapevine/config/WhenStale.java</include>
-                <include>io/grapevine/config/WhenStale.java</include>
                 <include>io/grapevine/config/WithoutQuorum.java</include>
               </sourceFileIncludes>
               <!-- All other classes are read in compiled form. Otherwise the design notes of the packages would be shown, and Javadoc 17 would fail at types that
