@@ -42,6 +42,13 @@ public final class RedisSupport {
         return new CursorScan(cache, index, database, hashSlot);
     }
 
+    /** Whether another node can write the key at the same time. */
+    public static boolean hasOtherWriters(ByteKeyCache cache, byte[] key) {
+        return cache.driver()
+                .<Boolean>call((node, now) -> !node.map().isStrong(cache.key(key))
+                        && !node.replication().expiry().isOnlyReplica());
+    }
+
     /** Reports that the running step has moved a value or an element from one key to another. */
     public static void onMoved(ByteKeyCache cache, byte[] from, byte[] to) {
         cache.driver().run((node, now) -> node.writes().onMoved(now, cache.key(from), cache.key(to)));

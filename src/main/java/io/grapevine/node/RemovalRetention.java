@@ -6,12 +6,13 @@ import io.grapevine.protocol.MemberState;
 import io.grapevine.replication.Removals;
 import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.replication.expiry.ExpiryRounds;
+import io.grapevine.replication.send.PeerContact;
 import io.grapevine.roster.RosterView;
 
 /**
  * Decides for how long {@link Removals} are retained.
  *
- * <p>Retention begins when this node loses a member, finds an absent one in the roster, or is about to stop. It ends
+ * <p>Retention begins when this node skips or loses a member, finds one absent, or is about to stop. It ends
  * when no member is absent, and this node has completed a round of exchanges with all of them. It has then met their
  * old versions, and has answered those with tombstones. The records are freed after a second round, a minute later.
  */
@@ -30,6 +31,7 @@ final class RemovalRetention {
     private final RosterView roster;
     private final ExpiryRounds rounds;
     private final EventBuffer events;
+    private final PeerContact contact;
 
     /** The next step needs a round that begins after this time. */
     private long neededUntilNanos;
@@ -37,6 +39,7 @@ final class RemovalRetention {
     private long agedNanos;
     private long checkedNanos;
     private long checkedVersion;
+    private int skipCount;
     private boolean isStopping;
     private boolean hasAlarmed;
 
@@ -48,6 +51,7 @@ final class RemovalRetention {
         roster = parts.roster.view();
         rounds = parts.replication.expiry();
         events = parts.events;
+        contact = parts.replication.contact();
         agedNanos = now.nanos();
         checkedNanos = now.nanos();
     }
@@ -70,8 +74,10 @@ final class RemovalRetention {
     void afterInput(Now now) {
         boolean isAnyAbsent = rounds.isAnyAbsent() && roster.current().isFounded();
         boolean hasOverflowed = removals.pollOverflow();
+        boolean hasSkipped = skipCount != contact.skipCount() && contact.isAnySkipped();
+        skipCount = contact.skipCount();
         // A flood of removals could displace the recent records before a suspect is declared dead.
-        if (!removals.isRetaining() && (isAnyAbsent || hasOverflowed && !arePeersHealthy())) {
+        if (!removals.isRetaining() && (isAnyAbsent || hasSkipped || hasOverflowed && !arePeersHealthy())) {
             onMemberLost(now);
         }
         if (isAnyAbsent || isStopping) {

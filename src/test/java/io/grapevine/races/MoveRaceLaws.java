@@ -87,6 +87,24 @@ class MoveRaceLaws {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void oppositeMovesOfAMemberThatBothSetsHaveKeepIt(Delivery delivery) {
+        try (RaceCluster cluster = new RaceCluster(TestSize.seed(1))) {
+            cluster.client(0).command("SADD", "a", "member");
+            cluster.client(0).command("SADD", "b", "member");
+            cluster.run(SECOND);
+            cluster.disconnect(delivery == Delivery.PARTITION);
+            cluster.client(0).command("SMOVE", "a", "b", "member");
+            cluster.run(5 * MILLI);
+            cluster.client(1).command("SMOVE", "b", "a", "member");
+            cluster.reconnect(delivery);
+            cluster.run(25 * SECOND);
+            assertThat(text(cluster.client(2), 0, "a") + text(cluster.client(2), 0, "b"))
+                    .contains("member");
+        }
+    }
+
     private static void judge(Race race, Client client) {
         String source = text(client, 0, race.key);
         assertThat(source).as("%s", race).doesNotContain("original");

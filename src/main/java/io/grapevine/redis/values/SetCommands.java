@@ -117,7 +117,8 @@ final class SetCommands {
             SetValue target = sets.read(to, SetValue.EMPTY);
             boolean isThere = source.contains(element);
             if (isThere && !Arrays.equals(from, to)) {
-                if (!target.contains(element)) {
+                // Another node may be moving the element out of the target.
+                if (!target.contains(element) || RedisSupport.hasOtherWriters(sets.cache(), to)) {
                     sets.values().change(client, to, SetValue.EMPTY, (set, write) -> set.add(write, element));
                 }
                 sets.values().change(client, from, SetValue.EMPTY, (set, write) -> set.remove(write, element));

@@ -63,6 +63,11 @@ public final class PeerContact {
         return peer != null && peer.missesMember();
     }
 
+    /** Whether replies have stopped waiting for a peer that has not caught up since. */
+    public boolean isAnySkipped() {
+        return peerTable.met().anyMatch(PeerState::isSkipped);
+    }
+
     /** Whether writes have given up on all the peers that they would wait for. */
     public boolean hasGivenUpOnAll() {
         boolean hasGivenUp = false;

@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.replication.RetainedRemovals;
+import io.grapevine.replication.SyncWait;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import io.grapevine.strong.sim.Network.Cut;
 import io.grapevine.strong.sim.Network.Protocol;
@@ -111,6 +112,26 @@ final class AbsentMemberScenario {
             run.simulator.run(100 * SECOND);
             removeMissingKeys(run, 0, 100);
             assertThat(recordCounts(run)).containsOnly(0);
+        });
+    }
+
+    @Test
+    void aSnapshotHasARemovalOnceItsReplyHasSkippedAMember() {
+        simulate(true, run -> {
+            key(run, 1, "key").put(ValueType.COUNTER, 0, 0, HOUR);
+            run.simulator.run(SECOND);
+            cutOff(run);
+            SyncWait reply = node(run, 1).driver().syncWait(key(run, 1, "key")::remove);
+            run.await("no reply", reply::isDone, run.cluster::describe);
+            List<NodeProcess> both = List.of(node(run, 1), node(run, 2));
+            both.forEach(NodeProcess::writeSnapshot);
+            both.forEach(NodeProcess::kill);
+            both.forEach(node -> node.machine().start());
+            key(run, 3, "key").add(ValueType.COUNTER, 1, 0, HOUR);
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+            assertThat(List.of(1, 2, 3))
+                    .allMatch(node -> shown(run, node, "key").equals("missing"));
         });
     }
 
