@@ -22,6 +22,7 @@ import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.types.CounterValue;
+import io.grapevine.types.Write;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,7 +213,12 @@ final class VersionsTest {
     }
 
     private static boolean addsUp(Pair pair) {
-        return pair.first.node.typedWrites().begin(pair.now(), pair.first.node.map().key(new byte[] {'n'}), List.of(), CounterValue.ZERO).addsUp();
+        CounterValue old = CounterValue.ZERO;
+        for (int run = 1; run <= 300; run++) {
+            old = old.add(new Write(new Origin(1, run), run, false), 1);
+        }
+        Node node = pair.first.node;
+        return node.typedWrites().begin(pair.now(), node.map().key(new byte[] {'n'}), List.of(), old).addsUp();
     }
 
     private @Nullable MemberTraits traits(Origin origin) {

@@ -256,7 +256,7 @@ final class DecoderTest {
             out.u8(MessageKind.DELTA.code());
             out.fixed32(1);
             out.number(1);
-            out.u8(9);
+            out.u8(99);
         });
         refused("reason", out -> {
             out.u8(MessageKind.REFUSAL.code());
