@@ -132,10 +132,15 @@ class TlsTest {
     @Test
     void answersAClientThatSendsNoMore() throws Exception {
         ServedNode node = start(false, false);
-        try (SSLSocket socket = socket(CLIENT, node.port(), "TLSv1.3")) {
-            socket.getOutputStream().write("GET /health/live HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-            socket.shutdownOutput();
-            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII)).endsWith("{\"status\":\"live\"}");
+        // Only some of the requests arrive in one read with the alert.
+        for (int count = 0; count < 20; count++) {
+            try (SSLSocket socket = socket(CLIENT, node.port(), "TLSv1.3")) {
+                socket.getOutputStream()
+                        .write("GET /health/live HTTP/1.1\r\nHost: h\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                socket.shutdownOutput();
+                assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                        .endsWith("{\"status\":\"live\"}");
+            }
         }
     }
 

@@ -74,7 +74,7 @@ public final class TlsDetector extends ByteToMessageDecoder {
 
     private void startHandshake(ChannelHandlerContext context) {
         if (context.channel().isActive()) {
-            SslHandler handler = tls.context().newHandler(context.alloc());
+            SslHandler handler = HalfClosingSslHandler.replace(tls.context().newHandler(context.alloc()));
             handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
             context.pipeline().replace(this, null, handler);
         }

@@ -30,6 +30,9 @@ record TlsProvider(SslContext context, String description) {
         if (!OpenSsl.isAvailable() || !"BoringSSL".equals(OpenSsl.versionString())) {
             return jdk(server, "BoringSSL cannot be loaded");
         }
+        if (!HalfClosingSslHandler.isAvailable()) {
+            return jdk(server, "this Netty cannot half-close a connection with BoringSSL");
+        }
         try {
             SslContext context = server.sslProvider(SslProvider.OPENSSL).build();
             OpenSslSessionContext sessions = (OpenSslSessionContext) context.sessionContext();
