@@ -10,6 +10,7 @@ import io.grapevine.store.block.Key;
 import io.grapevine.store.block.LargeContent;
 import io.grapevine.store.block.PlainBlock;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,7 +126,8 @@ public final class TypedEntries {
      * @param encoded the value; empty if it is a large one
      * @param large null unless it is a large one
      * @param aboveTimestamp another timestamp that the version ranks above; 0 for none
-     * @param kept the versions of other values of the key, which it does not replace
+     * @param kept the versions of other values of the key, which it does not replace. Those that lose to it end, as
+     *     they do on the nodes that merge it
      */
     public MapChange repair(
             Now now,
@@ -147,7 +149,14 @@ public final class TypedEntries {
         }
         map.hlc().observe(highest + 1);
         Object content = large == null ? block : new LargeContent(block, large);
-        return writes.put(now, versionKey, block, content, leftNanos, complete, highest + 1, kept);
+        MapChange change = writes.put(now, versionKey, block, content, leftNanos, complete, highest + 1, kept);
+        Entry written = Objects.requireNonNull(change.entry());
+        for (Entry other : siblings.copiesBeside(written)) {
+            if (entries.values().compare(written, other) > 0) {
+                entries.markDead(now, other, RemovalCause.OUTRANKED, written.dot());
+            }
+        }
+        return change;
     }
 
     /**

@@ -54,7 +54,7 @@ final class LateChanges {
     /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
         outgoing.removeExpiredUnderPrefix(now, arriving);
-        applyUnseenRemoval(arriving);
+        long removed = applyUnseenRemoval(arriving);
         beforeArrival =
                 ended.hasRemovedElements(arriving) ? map.siblings(map.keyAt(arriving.address()), now.nanos()) : null;
         if (!ended.mayConcern(arriving)) {
@@ -70,15 +70,15 @@ final class LateChanges {
             return;
         }
         ValueId id = map.values().idOf(arriving);
-        if (ended.hasEnded(key.hash(), arriving, present)) {
-            end(now, key, arriving, id);
-            return;
-        }
         List<Entry> ofValue = present.stream()
                 .filter(entry -> entry.isSameType(arriving)
                         && id.isSameValue(map.values().idOf(entry)))
                 .toList();
-        if (ended.hasRemovedWrites(key.hash(), arriving, ofValue)) {
+        // A value that is live here may be backdated to before the removal, so it says nothing about a removed put.
+        boolean isRemovedPut = id.isExclusive() && id.began() < removed;
+        if (ended.hasEnded(key.hash(), arriving, isRemovedPut ? ofValue : present)) {
+            end(now, key, arriving, id);
+        } else if (ended.hasRemovedWrites(key.hash(), arriving, ofValue)) {
             List<Version> versions = new ArrayList<>(ofValue);
             versions.add(arriving);
             hide(
@@ -135,15 +135,18 @@ final class LateChanges {
     /**
      * A removal of the key ends the earlier content of a value that its node did not have, for example because it had
      * expired there. A version without any later change needs no record, because it is cancelled as a whole.
+     *
+     * @return the timestamp of the removal; 0 if there is none
      */
-    private void applyUnseenRemoval(VersionedEntry arriving) {
+    private long applyUnseenRemoval(VersionedEntry arriving) {
         if (arriving.kind() != EntryKind.TYPED || arriving.isEmptied()) {
-            return;
+            return 0;
         }
         long removed = outgoing.removedAfter(arriving, 0);
         if (removed > 0 && removed <= arriving.timestamp()) {
             ended.onRemovedUnseen(arriving, removed);
         }
+        return removed;
     }
 
     private void end(Now now, Key key, VersionedEntry arriving, ValueId id) {
@@ -196,6 +199,10 @@ final class LateChanges {
         }
         List<Entry> current = map.values().current(versions);
         for (List<Entry> ofValue : writes.names().byValue(versions)) {
+            if (!map.siblings(key, now.nanos()).containsAll(ofValue)) {
+                // The tombstone of a later value has just ended this one.
+                continue;
+            }
             TypedValue value = ofValue.size() == versions.size() ? whole : TypedCopies.merge(ofValue);
             // A correction would keep a value alive that a later version is about to replace.
             boolean isReplaced = Collections.disjoint(ofValue, current) && !value.isEmpty() && !whole.isEmpty();

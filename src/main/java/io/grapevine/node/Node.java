@@ -104,7 +104,7 @@ public final class Node {
         staleness = new StalenessCheck(parts, lifecycle);
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
-        beginnings = new StaleBeginnings(parts.map, staleness, now);
+        beginnings = new StaleBeginnings(parts.map, parts.replication.writes(), staleness, now);
         typedWrites = new TypedWrites(parts, writes, beginnings);
         upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
         retention = new RemovalRetention(parts, now);

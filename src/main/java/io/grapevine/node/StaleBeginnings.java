@@ -4,12 +4,14 @@ import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.replication.OutgoingWrites;
 import io.grapevine.store.block.Key;
 
 /**
  * Backdates the values that changes create on a stale node. Such a node may find a key missing only because it lacks a
  * put. The later beginning wins, so the new value has to begin before every put that the node can lack, but after the
- * values of the key that it has seen end. Nodes of all releases then rank it alike.
+ * values of the key that it has seen end, and after those that a removal will end when they arrive. Nodes of all
+ * releases then rank it alike.
  *
  * <p>A fresh node must not backdate: it may have missed a put and a removal that were coalesced, and its value would
  * end with them.
@@ -24,6 +26,7 @@ final class StaleBeginnings {
     private record Reading(long timestamp, long nanos) {}
 
     private final OrMap map;
+    private final OutgoingWrites writes;
     private final StalenessCheck staleness;
 
     /** The clock is read once in each margin, because no duration can be subtracted from one that may have jumped. */
@@ -33,8 +36,9 @@ final class StaleBeginnings {
     /** This node has all acknowledged puts up to this reading. */
     private Reading complete;
 
-    StaleBeginnings(OrMap map, StalenessCheck staleness, Now now) {
+    StaleBeginnings(OrMap map, OutgoingWrites writes, StalenessCheck staleness, Now now) {
         this.map = map;
+        this.writes = writes;
         this.staleness = staleness;
         newer = new Reading(BEFORE_ALL_WRITES, now.nanos());
         older = newer;
@@ -65,13 +69,14 @@ final class StaleBeginnings {
         if (!isStale(now)) {
             return timestamp;
         }
-        long latest = endedUntil;
+        long ended = Math.max(endedUntil, writes.lastRemoval(key) - 1);
+        long latest = ended;
         for (Entry tombstone : map.siblings(key, now.nanos())) {
             latest = Math.max(latest, map.values().idOf(tombstone).began());
         }
         ValueId expired = map.typed().lastExpired(now, key);
         if (expired != null && expired.began() > latest) {
-            if (expired.isExclusive() && expired.began() - 1 > endedUntil) {
+            if (expired.isExclusive() && expired.began() - 1 > ended) {
                 // The put has expired only here if another node has renewed it.
                 return expired.began() - 1;
             }

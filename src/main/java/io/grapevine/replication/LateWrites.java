@@ -106,16 +106,22 @@ final class LateWrites {
         return Math.max(byName > timestamp ? byName : 0, prefixRemovedAfter(arrived, timestamp));
     }
 
+    /** The timestamp of the last removal of a key, by name or by prefix; 0 if none is known. */
+    long lastRemoval(Key key) {
+        long byPrefix = hasPrefixes() ? prefixRemovedAfter(key.address(), 0) : 0;
+        return Math.max(removals.get(Kind.KEY, keyId(key.hash())), byPrefix);
+    }
+
     boolean hasPrefixes() {
         return prefixRecord(ANY_PREFIX) > 0;
     }
 
     /** As {@link #removedAfter}, for removals by prefix only. */
     long prefixRemovedAfter(VersionedEntry arrived, long timestamp) {
-        if (prefixRecord(ANY_PREFIX) <= timestamp) {
-            return 0;
-        }
-        byte[] address = arrived.address();
+        return prefixRecord(ANY_PREFIX) > timestamp ? prefixRemovedAfter(arrived.address(), timestamp) : 0;
+    }
+
+    private long prefixRemovedAfter(byte[] address, long timestamp) {
         boolean isEscaped = EscapedKey.isAddress(address);
         int database = isEscaped ? EscapedKey.database(address) : 0;
         byte[] key = isEscaped ? EscapedKey.key(address) : address;

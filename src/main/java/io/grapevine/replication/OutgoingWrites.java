@@ -250,6 +250,11 @@ public final class OutgoingWrites {
         return late.removedAfter(arriving, timestamp);
     }
 
+    /** As {@link LateWrites#lastRemoval}. */
+    public long lastRemoval(Key key) {
+        return late.lastRemoval(key);
+    }
+
     /** Ends a write of another node that comes too late, and tells the peers. */
     public void cancel(Now now, VersionedEntry write) {
         List<Dot> dead = List.of(write.dot());

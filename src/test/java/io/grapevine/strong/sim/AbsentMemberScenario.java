@@ -25,6 +25,7 @@ final class AbsentMemberScenario {
     private static final long HOUR = 3_600 * SECOND;
     private static final List<ValueType> TYPES =
             List.of(ValueType.DOCUMENT, ValueType.COUNTER, ValueType.HASH, ValueType.LIST);
+    private static final List<String> MISSED_KEYS = List.of("patched", "put");
 
     enum Restart {
         STOP_IN_TURN,
@@ -92,6 +93,71 @@ final class AbsentMemberScenario {
                 }
             }
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aValueThatFollowsARemovalAtTheAbsentMemberReplacesWhatThatHasMissed(boolean isPrefix) {
+        simulate(false, run -> {
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            missRemoval(run, 1, 3, isPrefix);
+            MISSED_KEYS.forEach(key -> key(run, 3, key).add(ValueType.DOCUMENT, 2, 0, HOUR));
+            run.faults.reconnect();
+            run.simulator.run(20 * SECOND);
+
+            for (int node = 1; node <= 3; node++) {
+                for (String key : MISSED_KEYS) {
+                    assertThat(shown(run, node, key)).as(key).isEqualTo("{2}");
+                }
+            }
+        });
+    }
+
+    @Test
+    void aBackdatedValueOfAThirdNodeDoesNotShieldARemovedOne() {
+        simulate(false, run -> {
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            // With a lease, node 2 backdates its values less than node 3 does.
+            node(run, 2).driver().run((node, now) -> node.staleness().onRequest(now));
+            run.simulator.run(SECOND);
+            cutOff(run, 2);
+            run.simulator.run(20 * SECOND);
+            missRemoval(run, 2, 1, false);
+            MISSED_KEYS.forEach(key -> key(run, 3, key).add(ValueType.DOCUMENT, 2, 0, HOUR));
+            run.faults.reconnect();
+            cutOff(run, 2);
+            run.simulator.run(20 * SECOND);
+            assertThat(MISSED_KEYS).allMatch(key -> shown(run, 1, key).equals("{2}"));
+            List<FeedMirror> mirrors = run.cluster.processes().stream()
+                    .map(process -> new FeedMirror(process.cache(), MISSED_KEYS))
+                    .toList();
+            run.faults.reconnect();
+            run.simulator.run(20 * SECOND);
+
+            for (String key : MISSED_KEYS) {
+                for (int node = 1; node <= 3; node++) {
+                    assertThat(shown(run, node, key)).as(key).isEqualTo("missing");
+                }
+                assertThat(mirrors)
+                        .as(key)
+                        .allMatch(mirror -> mirror.elementsOf(key).isEmpty());
+            }
+        });
+    }
+
+    /** One node creates values and goes on changing them, although another node has removed their keys in between. */
+    private static void missRemoval(Run run, int writer, int remover, boolean isPrefix) {
+        key(run, writer, "patched").add(ValueType.DOCUMENT, 0, 0, HOUR);
+        key(run, writer, "put").put(ValueType.DOCUMENT, 0, 0, HOUR);
+        // The clocks drift apart by seconds.
+        run.simulator.run(10 * SECOND);
+        MISSED_KEYS.stream()
+                .map(key -> key(run, remover, key))
+                .forEach(isPrefix ? MergedValues::removeAsPrefix : MergedValues::remove);
+        run.simulator.run(10 * SECOND);
+        MISSED_KEYS.forEach(key -> key(run, writer, key).add(ValueType.DOCUMENT, 1, 0, HOUR));
     }
 
     @ParameterizedTest
@@ -206,7 +272,11 @@ final class AbsentMemberScenario {
     }
 
     private static void cutOff(Run run) {
-        Machine away = node(run, 3).machine();
+        cutOff(run, 3);
+    }
+
+    private static void cutOff(Run run, int node) {
+        Machine away = node(run, node).machine();
         run.cluster.network.add(new Cut(EnumSet.allOf(Protocol.class), (from, to) -> (from == away) != (to == away)));
     }
 
@@ -230,6 +300,7 @@ final class AbsentMemberScenario {
             run.cluster.cacheBytes = 4 << 20;
             for (Machine machine : run.cluster.machines) {
                 machine.hasDisk = hasDisks;
+                machine.clock.setWallOffsetMillis(0);
                 machine.prefixes = List.of();
                 machine.start();
             }

@@ -48,7 +48,11 @@ final class MergedOperatorLaws {
         "850528, a removed field came back when the successor of its hash expired",
         "850866, a queued touch reported a removal as an overwrite",
         "850941, an expired field came back when the successor of its hash expired",
-        "1280497, the model expected a field to outlive the latest TTL of its hash"
+        "1280497, the model expected a field to outlive the latest TTL of its hash",
+        "6100025, a node kept a version that its own tombstone had ended",
+        "6100026, a hash that was backdated to before a removal let the removed counter return",
+        "6100081, the same with a document",
+        "6100128, the same with another counter"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
