@@ -135,10 +135,11 @@ final class EndedValuesScenario {
     void aRemovedValueIsTakenOutOfOneThatItWasMergedWith(TypedValue.Type type) {
         cluster.isolate(2);
         add(first, type, 0);
-        run(1);
+        cluster.run(Duration.ofMillis(50));
         cluster.isolate(0);
         first.remove(KEY, Precondition.NONE);
-        run(1);
+        cluster.run(Duration.ofMillis(50));
+        // Once this node is stale, it backdates its value, which then ends with the removed one.
         add(away, type, 1);
         cluster.heal();
         cluster.isolate(0);
