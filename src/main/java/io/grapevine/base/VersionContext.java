@@ -10,4 +10,7 @@ public interface VersionContext {
 
     /** Whether this version has seen each write that has added something to the other one. */
     boolean contains(VersionContext other);
+
+    /** Whether both versions have seen a common write. */
+    boolean overlaps(VersionContext other);
 }

@@ -39,6 +39,9 @@ final class TtlMerge {
             return own.until(Deadlines.earlier(own.deadlineNanos(), theirs.deadlineNanos()));
         } else if (isExpiredBy(version, own, other)) {
             return own.until(now.nanos());
+        } else if (own.hasExpired(now) && values.areUnrelated(version, other)) {
+            // A stale node gives all successors of an expired put one beginning, but none may renew another.
+            return own;
         }
         ValueId id = values.idOf(version);
         ValueId otherId = values.idOf(other);
@@ -72,6 +75,10 @@ final class TtlMerge {
     /** Returns the TTL of a version after a version of the given value has expired. */
     Ttl mergeExpired(Version version, Ttl own, ValueId expiredId, Ttl expired) {
         ValueId id = values.idOf(version);
+        if (id.expiredTtls().contains(expired.id())) {
+            // This value began after that TTL had run out, even if it is backdated.
+            return own;
+        }
         return !version.isEmptied() && id.endsByTouchOf(expiredId, expired.touch()) && expired.overrides(own, id)
                 ? own.adopt(expired)
                 : own;

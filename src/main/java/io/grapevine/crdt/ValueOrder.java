@@ -51,6 +51,16 @@ public final class ValueOrder {
         return mine != null && theirs != null && one.isSameType(other) && mine.contains(theirs);
     }
 
+    /** Whether changes have created both versions, and they share no write. Backdated beginnings may still be equal. */
+    boolean areUnrelated(Version one, Version other) {
+        if (idOf(one).isExclusive() || idOf(other).isExclusive()) {
+            return false;
+        }
+        VersionContext mine = one.context(reader);
+        VersionContext theirs = other.context(reader);
+        return mine != null && theirs != null && !mine.overlaps(theirs);
+    }
+
     /** As {@link VersionContext#lastWrite}. */
     long lastWrite(Version version, Origin run) {
         VersionContext context = version.context(reader);

@@ -60,6 +60,17 @@ public final class VersionVector implements VersionContext {
         return true;
     }
 
+    @Override
+    public boolean overlaps(VersionContext other) {
+        Writers theirs = ((VersionVector) other).writers;
+        for (int i = 0; i < theirs.size(); i++) {
+            if (lastWrite(theirs.since(i), theirs.run(i)) > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     public void visit(WriterVisitor visitor) {
         ValueMarks.without(writers).visit(visitor);
     }

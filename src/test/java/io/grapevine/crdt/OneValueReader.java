@@ -25,6 +25,11 @@ final class OneValueReader implements CopyReader, VersionContext {
     }
 
     @Override
+    public boolean overlaps(VersionContext other) {
+        return true;
+    }
+
+    @Override
     public boolean contains(VersionContext other) {
         return false;
     }

@@ -5,6 +5,7 @@ import static io.grapevine.strong.sim.Stories.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.WriteOptions;
 import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.strong.sim.MergedStep.ValueType;
@@ -143,6 +144,27 @@ final class AbsentMemberScenario {
                 assertThat(mirrors)
                         .as(key)
                         .allMatch(mirror -> mirror.elementsOf(key).isEmpty());
+            }
+        });
+    }
+
+    @Test
+    void theSuccessorsOfAnExpiredPutKeepTheirOwnTtls() {
+        simulate(false, run -> {
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            MergedValues counter = key(run, 3, "counter");
+            counter.put(ValueType.COUNTER, 0, 0, SECOND);
+            run.simulator.run(2 * SECOND);
+            counter.add(ValueType.COUNTER, 1, 0, HOUR);
+            counter.touch(SECOND);
+            run.simulator.run(2 * SECOND);
+            counter.add(ValueType.COUNTER, 2, 0, WriteOptions.FOREVER);
+            run.faults.reconnect();
+            run.simulator.run(20 * SECOND);
+
+            for (int node = 1; node <= 3; node++) {
+                assertThat(shown(run, node, "counter")).isEqualTo("{2}");
             }
         });
     }

@@ -42,6 +42,7 @@ final class MergedOperatorLaws {
 
     @ParameterizedTest
     @CsvSource({
+        "36, a touch renewed an expired counter that was backdated to the same beginning",
         "98, exchanges that broke off during a cut made a node fresh",
         "830115, a removal was coalesced with the next write",
         "850318, a successor expired with the removed value that a stale node had merged it with",
