@@ -167,7 +167,7 @@ class NodeDriverTest {
         driver.beginLoop();
         byte[] nothing = null;
         driver.onDatagrams(driver.epoch(), List.of(new ReceivedDatagram(PEER, nothing), new ReceivedDatagram(PEER, new byte[30])));
-        driver.onFrame(driver.epoch(), 2, Frame.of(nothing));
+        driver.onFrame(driver.epoch(), 2, (Frame) null);
         assertThat(driver.counters().coreFailures()).isEqualTo(2);
         assertThat(received()).isEqualTo(2);
     }

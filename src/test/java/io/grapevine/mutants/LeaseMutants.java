@@ -12,11 +12,14 @@ final class LeaseMutants {
                 old("staleness is only estimated")
                         .edit("lease/LeaseGroup.java", "return isSupported;", "return false;"),
                 old("a node is fresh before it has caught up")
-                        .edit("lease/Grants.java", "grant.isCaughtUp = false;", "grant.isCaughtUp = true;"),
+                        .edit("lease/Grants.java", "grant.isCaughtUp = false;", "grant.isCaughtUp = true;")
+                        .from(28),
                 old("a permit excludes nobody")
-                        .edit("lease/Grantor.java", "if (writer.excludes(now, holder.run))", "if (false)"),
+                        .edit("lease/Grantor.java", "if (writer.excludes(now, holder.run))", "if (false)")
+                        .from(4),
                 old("a replaced version counts as delivered")
-                        .edit("replication/send/DeltaItems.java", "add(change.shareReplies(next))", "add(next)"));
+                        .edit("replication/send/DeltaItems.java", "add(change.shareReplies(next))", "add(next)")
+                        .from(17));
     }
 
     private static Mutant old(String name) {
