@@ -252,7 +252,11 @@ public final class EndedValues {
     public boolean hasEnded(long keyHash, Version version, List<Entry> present) {
         ValueOrder values = map.values();
         long began = values.idOf(version).began();
-        return began <= endedUntil(keyHash)
+        // A put must not end before its successor has arrived, or the key would be missing meanwhile.
+        long until = version.kind() == EntryKind.TYPED
+                ? endedUntil(keyHash)
+                : Math.max(removals.get(Kind.VALUE, keyHash), removals.getSupersededHere(keyHash));
+        return began <= until
                 && present.stream()
                         .noneMatch(entry -> !entry.isEmptied()
                                 && (values.idOf(entry).began() <= began || values.compare(version, entry) > 0));

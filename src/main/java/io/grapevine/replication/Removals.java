@@ -42,6 +42,11 @@ public final class Removals {
             this.share = share;
             this.maxBytes = maxBytes;
         }
+
+        /** Keeps the record of a superseded value apart from that of a removed one. */
+        private long retainedId(long id) {
+            return this == SUPERSEDED ? id + 1 : id;
+        }
     }
 
     private final Generations[] recent;
@@ -80,7 +85,7 @@ public final class Removals {
             recent(kind).put(id, timestamp);
             int priority = isOld ? kind.priority : kind.priority - 1;
             if (isRetaining && priority >= 0) {
-                retained.put(id, priority, timestamp);
+                retained.put(kind.retainedId(id), priority, timestamp);
             }
         }
     }
@@ -90,7 +95,10 @@ public final class Removals {
         isRetaining = true;
         for (Kind kind : Kind.values()) {
             if (kind != Kind.UNFINISHED_PREFIX) {
-                recent(kind).drain((id, timestamp) -> retained.put(id, kind.priority, timestamp));
+                recent(kind).forEach((id, timestamp) -> retained.put(kind.retainedId(id), kind.priority, timestamp));
+                if (kind != Kind.SUPERSEDED) {
+                    recent(kind).clear();
+                }
             }
         }
         ownVersion = retained.version();
@@ -103,14 +111,21 @@ public final class Removals {
     /** Forgets the recent records of values from before the previous call. */
     public void age() {
         recent(Kind.VALUE).rotate();
-        recent(Kind.SUPERSEDED).rotate();
+        if (!isRetaining) {
+            recent(Kind.SUPERSEDED).rotate();
+        }
     }
 
     // ---- outputs
 
     /** The timestamp of a record; 0 if there is none. */
     public long get(Kind kind, long id) {
-        return Math.max(recent(kind).get(id), retained.timestampOf(id));
+        return Math.max(recent(kind).get(id), retained.timestampOf(kind.retainedId(id)));
+    }
+
+    /** As {@link #get}, for a value whose successor this node has seen itself. */
+    public long getSupersededHere(long id) {
+        return recent(Kind.SUPERSEDED).get(id);
     }
 
     /** False if there is surely no record of this kind. */
@@ -176,11 +191,14 @@ public final class Removals {
             current = new LongTable();
         }
 
-        void drain(LongTable.RowVisitor visitor) {
-            while (!isEmpty()) {
-                previous.forEach(visitor);
-                rotate();
-            }
+        void forEach(LongTable.RowVisitor visitor) {
+            previous.forEach(visitor);
+            current.forEach(visitor);
+        }
+
+        void clear() {
+            previous = new LongTable();
+            current = new LongTable();
         }
     }
 }
