@@ -19,7 +19,7 @@ final class LeaseMutants {
                         .from(4),
                 old("a replaced version counts as delivered")
                         .edit("replication/send/DeltaItems.java", "add(change.shareReplies(next))", "add(next)")
-                        .from(17));
+                        .from(41));
     }
 
     private static Mutant old(String name) {

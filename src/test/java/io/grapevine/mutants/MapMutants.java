@@ -32,7 +32,7 @@ final class MapMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.of("a dead dot becomes live again when its entry arrives", Nets.ROUGH, "dot states only move forward",
-                                "nothing that ended", "nothing is given up", "diverged")
+                                "nothing that ended", "nothing is given up", "diverged").from(2)
                         .edit(MERGE, "if (known == null && origins.state(dot) == State.DEAD) {",
                                 "if (known == null && dot.number() < 0) {"),
                 Mutant.of("rank is ignored: the last write to arrive wins", Nets.ROUGH, "nothing is given up", "a key that nobody removed",
@@ -82,7 +82,7 @@ final class MapMutants {
                 Mutant.of("an expired dot is unknown, not dead", Nets.TTL, "dot states only move forward")
                         .edit(ENTRIES, "                expire(now, entry);\n            }\n        });",
                                 "                markUnknown(entry);\n            }\n        });"),
-                Mutant.of("a shed entry counts as dead", Nets.SMALL, "nothing is given up", "lost", "diverged")
+                Mutant.of("a shed entry counts as dead", Nets.SMALL, "nothing is given up", "lost", "diverged").from(2)
                         .edit(ENTRIES, "        takeOut(entry);\n        origins.markUnknown(entry);",
                                 "        takeOut(entry);\n        origins.markDead(entry);"),
                 Mutant.of("the origin is derived from the name", Nets.RESTARTS, "no dot is issued twice", "failed")
@@ -174,7 +174,9 @@ final class MapMutants {
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
                         .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
                 Mutant.ofTest("a new value gives its TTL to the expired one of the same run", "cache.RenewedAndWrittenLaws", "aRateLimitBeginsEachWindowAtZero")
-                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
+                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", "")
+                        .edit("crdt/TtlMerge.java", "own.hasExpired(now) && values.areUnrelated(version, other)", "false")
+                        .edit("crdt/TtlMerge.java", "id.expiredTtls().contains(expired.id())", "false"),
                 Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
                         .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
                 Mutant.ofTest("the value after a removal continues the removed one", "cache.SuccessiveValuesScenario",

@@ -69,9 +69,10 @@ final class MutantLoader extends ClassLoader {
         }
     }
 
-    /** The package of a class. The store is one layer with the packages within it, because they use each other. */
+    /** The package of a class. The store and replication are each one layer with the packages within them. */
     private static String layerOf(String name) {
-        return name.startsWith(OURS + "store.") ? "store" : name.substring(OURS.length(), Math.max(OURS.length(), name.lastIndexOf('.')));
+        String inPackage = name.substring(OURS.length(), Math.max(OURS.length(), name.lastIndexOf('.')));
+        return inPackage.replaceFirst("^(store|replication)[.].*", "$1");
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {

@@ -42,7 +42,7 @@ final class OperatorMutants {
                                 "crdt/SnapshotMerge.java",
                                 "public void mergeEntry(Now now, VersionedEntry version) {",
                                 "if (now != null) return;")
-                        .from(11),
+                        .from(22),
                 inserted(
                         "a session misses the key that it has created",
                         SESSION,

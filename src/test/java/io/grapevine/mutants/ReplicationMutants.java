@@ -131,7 +131,7 @@ final class ReplicationMutants {
                         .edit("crdt/OwnOrigin.java", "        sent = issued;", "        sent = Math.min(sent, issued);"),
                 Mutant.ofTest("a node that is alone sheds what nobody else can have", "replication.eviction.EvictorTest", "withoutOtherMembersItEvictsWhatItHasWrittenSince")
                         .edit(EVICTOR, "alone ? map.eviction().isUnsent(victim)", "alone ? full"),
-                Mutant.of("a full node evicts instead of shedding", Nets.SMALL, "removed for others")
+                Mutant.of("a full node evicts instead of shedding", Nets.SMALL, "removed for others").from(2)
                         .edit(EVICTOR, "        if (chargedBytes() > settings.hardLimitBytes()) {", "        if (bytes < 0) {"),
                 Mutant.ofTest("a node that jumps past its hard limit evicts nothing first", "replication.eviction.EvictorTest",
                                 "whoComesPastItsHardLimitAtOnceFirstEvictsItsShareOfTheRoomBetween")
@@ -143,7 +143,7 @@ final class ReplicationMutants {
                 Mutant.ofTest("local entries do not cause eviction", "node.NodeTest",
                                 "localEntriesStayWithinTheMemoryLimit")
                         .edit("node/ClientWrites.java", "        replication.writes().onPutLocal(now);\n        return entry;", "        return entry;"),
-                Mutant.of("every node evicts the whole excess", Nets.CROWDED, "evicted too much").from(7)
+                Mutant.of("every node evicts the whole excess", Nets.CROWDED, "evicted too much").from(9)
                         .edit(EVICTOR, "(bytes - settings.maxBytes()) / owners.count()", "bytes - settings.maxBytes()"),
                 Mutant.of("nodes evict keys that they do not own", Nets.CROWDED, "evicted what is used",
                                 "evicted too much")
