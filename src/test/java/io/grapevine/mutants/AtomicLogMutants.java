@@ -28,13 +28,13 @@ final class AtomicLogMutants {
                         .edit(OVERLAY, "if (pending.get(name) == row) {", "if (true) {"),
                 law("an operation runs again after a failover", HISTORY).from(100)
                         .edit(SERVER, "AtomicCodec.encode(reply), Operations.changes(operation, reply.outcome())", "AtomicCodec.encode(reply), false"),
-                law("a write that may have run is reported as refused", HISTORY).from(23)
+                law("a write that may have run is reported as refused", HISTORY).from(45)
                         .edit(CLIENT, "end(mayHaveWritten() ? Outcome.UNKNOWN : Outcome.UNAVAILABLE);", "end(Outcome.UNAVAILABLE);"),
                 law("a lock is taken over after half its ttl", LOCK)
                         .edit(TABLE, "return passedNanos >= ", "return 2 * passedNanos >= "),
                 scenario("a node that loads the state gets no atomic keys", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")
                         .edit(TABLE, "new ArrayDeque<>(keys.values());", "new ArrayDeque<>();"),
-                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(37)
+                law("tokens come from the leader's clock alone", TOKEN, HISTORY).from(42)
                         .edit(OVERLAY, "Math.max(Math.max(lastVersion, table().summary().lastVersion()) + 1, host.map().hlc().tick(now))",
                                 "Math.max(lastVersion + 1, now.wallMillis())"),
                 scenario("a checkpoint forgets the last token", "tokensRiseAcrossAPowerCutAlthoughTheClocksAreSetBack")

@@ -13,10 +13,10 @@ final class LeaseMutants {
                         .edit("lease/LeaseGroup.java", "return isSupported;", "return false;"),
                 old("a node is fresh before it has caught up")
                         .edit("lease/Grants.java", "grant.isCaughtUp = false;", "grant.isCaughtUp = true;")
-                        .from(28),
+                        .from(78),
                 old("a permit excludes nobody")
                         .edit("lease/Grantor.java", "if (writer.excludes(now, holder.run))", "if (false)")
-                        .from(4),
+                        .from(11),
                 old("a replaced version counts as delivered")
                         .edit("replication/send/DeltaItems.java", "add(change.shareReplies(next))", "add(next)")
                         .from(41));

@@ -36,7 +36,7 @@ final class OperatorMutants {
                                 "node/Node.java",
                                 "public boolean isDrained(Now now) {",
                                 "if (now != null) return true;")
-                        .from(12),
+                        .from(30),
                 inserted(
                                 "a snapshot loads no entry",
                                 "crdt/SnapshotMerge.java",

@@ -12,6 +12,7 @@ final class RetryMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.of("retry: a merged write ignores its deadline", Nets.MERGED, "late write")
+                        .from(3)
                         .edit("cache/EntryWrite.java", "cache.checkDeadline(attempt.deadlineMillis(), now);", ""),
                 scenario("the leader ignores a deadline", "theLeaderRefusesALateWriteAndDoesNotRememberThat")
                         .edit(RETRIES, "return Verdict.LATE;", "return Verdict.NONE;"),

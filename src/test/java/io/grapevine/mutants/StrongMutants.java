@@ -15,12 +15,12 @@ final class StrongMutants {
                 Mutant.of("strong: the leader answers before the commit", Nets.STRONG, NOT_LINEARIZABLE)
                         .edit(JOURNAL, "open.answers.add(answer);", "answer.run();"),
                 Mutant.of("strong: a voter counts for a quorum before it has caught up", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
-                        .from(113)
+                        .from(133)
                         .edit("strong/raft/RaftMember.java", "snapshot.getSnapshotIndex() > host.appliedIndex()", "false"),
                 scenario("strong: restarted voters outvote the one that has the log", "twoRestartedVotersGetTheKeysOfTheThird")
                         .edit("strong/group/CensusTaker.java", "sorted(Comparator.comparing(Status::position)", "sorted(Comparator.comparing(Status::position).reversed()"),
                 Mutant.of("strong: a deposed leader keeps its uncommitted writes", Nets.STRONG, NOT_LINEARIZABLE, "internal failure", "nodes differ")
-                        .from(89)
+                        .from(94)
                         .edit("strong/leader/Leader.java", "journal.rollBack(now);", ""),
                 Mutant.ofTest("strong: a replay ends keys that are merged again", "redis.DroppedPrefixTest", "keysThatAreMergedAgainOutliveRestarts")
                         .edit("node/strong/StrongEntries.java", "store.markUnknown(merged.dot());", ""),
