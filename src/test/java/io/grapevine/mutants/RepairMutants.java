@@ -156,7 +156,9 @@ final class RepairMutants {
                         .edit(BOOTSTRAP, "end.entries() == entries) {", "end.entries() >= 0) {"),
                 Mutant.ofTest("if no member is ready, one exchange is enough", "replication.repair.RequiredExchangesTest",
                                 "whereNoneIsReadyAllThatAnswerAreNeeded")
-                        .edit(COMPARISONS, "        return !metReady || ", "        return !metReady && with.isEmpty() || "),
+                        .edit(COMPARISONS, "        return !metReady || ", "        return !metReady && !hasCompared || ")
+                        .edit(COMPARISONS, "private boolean metReady;", "private boolean metReady, hasCompared;")
+                        .edit(COMPARISONS, "metReady |= first;", "metReady |= first; hasCompared = true;"),
                 Mutant.ofTest("an exchange with one ready member is enough, though that may be behind", "replication.repair.RequiredExchangesTest",
                                 "allReadyMembersThatAnswerAreNeeded")
                         .edit(COMPARISONS, "(peer.ready && direct || hasSeenMore(peer))", "direct && !peer.ready && hasSeenMore(peer)"),
