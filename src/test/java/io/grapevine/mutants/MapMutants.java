@@ -174,10 +174,9 @@ final class MapMutants {
                 Mutant.ofTest("a write leaves the lapsed dots of its key", "node.RenewalLaws", "aRemovalAfterTheLocalExpiryWinsAgainstRenewals")
                         .edit(ENTRIES, " || origins.lapsed().records().has(keyHash)", ""),
                 Mutant.ofTest("a new value gives its TTL to the expired one of the same run", "cache.RenewedAndWrittenLaws", "aRateLimitBeginsEachWindowAtZero")
-                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", "")
-                        .edit("crdt/TtlMerge.java", "own.hasExpired(now) && values.areUnrelated(version, other)", "false")
-                        .edit("crdt/TtlMerge.java", "id.expiredTtls().contains(expired.id())", "false"),
-                Mutant.ofTest("a value that began after the expiry renews the old one", "cache.RenewedAndWrittenLaws", "withoutARenewalTheValueStaysExpired")
+                        .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
+                Mutant.ofTest("a value that began after the expiry renews the old one", "cache.SuccessiveValuesScenario",
+                                "anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls")
                         .edit("base/ValueId.java", " && !Collections.disjoint(beginnings, other.beginnings)", ""),
                 Mutant.ofTest("the value after a removal continues the removed one", "cache.SuccessiveValuesScenario",
                                 "anAdditionToARemovedValueAndTheNextValueKeepTheirOwnTtls")
