@@ -223,7 +223,9 @@ final class Fleet implements AutoCloseable {
 
     /** Whether the line reports a full disk, in a slot whose disk was filled by the test. */
     private boolean isOfFullDisk(int slot, String line) {
-        return wereFull.contains(slot) && line.contains("event=snapshot-failed") && line.contains("No space left on device");
+        return wereFull.contains(slot)
+                && (line.contains("event=snapshot-failed") || line.contains("event=roster-failed"))
+                && line.contains("No space left on device");
     }
 
     void fillDisk(int slot) {

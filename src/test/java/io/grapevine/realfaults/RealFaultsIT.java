@@ -60,7 +60,8 @@ class RealFaultsIT {
             HistoryFile.write(history, RESULTS.resolve("history-" + SEED + ".jsonl"));
         }
         assertThat(violations)
-                .as(() -> "violations: the report above and the history are in " + RESULTS + "; to repeat:\n" + again)
+                .as(() -> verdicts.stream().filter(each -> each.violationCount() > 0).toList()
+                        + "\nThe report and the history are in " + RESULTS + "; to repeat:\n" + again)
                 .isZero();
         if (ALL_KINDS) {
             assertThat(verdicts).allSatisfy(each -> assertThat(each.judgedCount()).as(each.guarantee()).isPositive());
