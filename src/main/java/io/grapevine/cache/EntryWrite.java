@@ -140,9 +140,10 @@ public final class EntryWrite {
         return patch == null ? value.length : patch.source().length();
     }
 
-    /** Whether it is a patch or an addition. */
-    public boolean isChange() {
-        return kind == Kind.PATCH || kind == Kind.INCREMENT || kind == Kind.BOUNDED_INCREMENT;
+    /** Whether it is a patch, an addition, or a put on the condition that the key is missing. */
+    public boolean createsIfMissing() {
+        return kind == Kind.PATCH || kind == Kind.INCREMENT || kind == Kind.BOUNDED_INCREMENT
+                || kind == Kind.PUT && options.precondition() == Precondition.ABSENT;
     }
 
     boolean dependsOnValue() {

@@ -3,11 +3,12 @@ package io.grapevine.cache;
 import io.grapevine.node.Staleness;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Lets a node catch up before it makes a write that depends on the current value. If that takes more than a moment, it
- * refuses to change a missing key, because the change would end with a put that is about to arrive. An isolated node
- * accepts all changes. For network interfaces. Thread-safe.
+ * Lets a node catch up before it makes a write that depends on the current value. Most writes wait only a moment. One
+ * that would create a key because it is missing waits longer, and is then refused: it would conflict with a put that is
+ * about to arrive. An isolated node accepts all writes. Thread-safe.
  */
 public final class StaleChanges {
 
@@ -15,7 +16,7 @@ public final class StaleChanges {
             + " the key exists; nothing was changed; retry soon, or ask another node";
 
     /** Ends a wait if the node has stopped. */
-    private static final long MAX_WAIT_SECONDS = 2;
+    private static final long MAX_WAIT_SECONDS = 12;
 
     private final ByteKeyCache cache;
 
@@ -33,8 +34,18 @@ public final class StaleChanges {
         cache.driver.whenSettled(action);
     }
 
-    /** Whether a change that would create this key is refused. To be asked after the wait. */
-    public boolean refuses(byte[] address) {
+    /** Runs an action, on any thread, when the node has caught up, or {@link #isFarBehind}. */
+    public void whenCaughtUp(Runnable action) {
+        cache.driver.whenCaughtUp(action);
+    }
+
+    /** Whether a write that would create an {@linkplain #isUnknown unknown} key is refused, instead of waiting. */
+    public boolean isFarBehind() {
+        return cache.driver.staleness().isFarBehind();
+    }
+
+    /** Whether a key is missing here, but may be about to arrive. */
+    public boolean isUnknown(byte[] address) {
         return isCatchingUp()
                 && cache.owners().of(address) == KeyOwner.MERGED
                 && cache.peek(address, cache.nanos()) == null;
@@ -47,16 +58,22 @@ public final class StaleChanges {
     /**
      * Admits the write of a program. A thread that may not block neither waits nor is refused.
      *
-     * @param isChange whether it is a patch or an addition
+     * @param createsIfMissing as {@link EntryWrite#createsIfMissing}
      */
-    void admit(byte[] address, boolean isChange) {
+    void admit(byte[] address, boolean createsIfMissing) {
         if (mustWait() && cache.router().mayWait() && cache.owners().of(address) == KeyOwner.MERGED) {
-            CompletableFuture<Boolean> settled = new CompletableFuture<>();
-            whenSettled(() -> settled.complete(true));
-            settled.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS).join();
+            await(this::whenSettled);
         }
-        if (isChange && refuses(address) && cache.router().mayWait()) {
-            throw new UnavailableException(REFUSAL);
+        while (createsIfMissing && isUnknown(address) && cache.router().mayWait()) {
+            if (isFarBehind() || !await(this::whenCaughtUp)) {
+                throw new UnavailableException(REFUSAL);
+            }
         }
+    }
+
+    private static boolean await(Consumer<Runnable> event) {
+        CompletableFuture<Boolean> happened = new CompletableFuture<>();
+        event.accept(() -> happened.complete(true));
+        return happened.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS).join();
     }
 }

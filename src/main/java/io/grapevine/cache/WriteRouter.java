@@ -260,7 +260,7 @@ public final class WriteRouter {
     /** @param write null if a function or a precondition decides what is written */
     private void admit(byte[] address, @Nullable EntryWrite write) {
         if (write == null || write.dependsOnValue()) {
-            staleChanges.admit(address, write != null && write.isChange());
+            staleChanges.admit(address, write != null && write.createsIfMissing());
         }
     }
 

@@ -286,6 +286,11 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         run((n, now) -> staleness.addWaiting(action));
     }
 
+    /** Runs an action when the node is no longer catching up, or has taken too long. It must not block. */
+    public void whenCaughtUp(Runnable action) {
+        run((n, now) -> staleness.addWaitingChange(action));
+    }
+
     public DriverCounters counters() {
         return counters;
     }

@@ -21,12 +21,19 @@ public final class StalenessView {
     /** The deadline moves only in such steps, and requests are noted only so often, to spare the CPU caches. */
     private static final long STEP_NANOS = 20_000_000L;
 
+    /** Requests do not wait for a lease at a node that has been catching up for this long. */
+    private static final long MAX_SETTLING_NANOS = 2_000_000_000L;
+    /** The same for the changes of missing keys, which are refused from then on. */
+    private static final long MAX_CATCH_UP_NANOS = 10_000_000_000L;
+
     private record State(
             Staleness staleness, Staleness reported, long untilNanos, boolean expectsLease, boolean releasesClients) {}
 
     private final StalenessCheck check;
     /** The requests that wait for a lease. Guarded by the node's lock. */
     private final List<Runnable> waiting = new ArrayList<>();
+    /** The changes that wait until the node has caught up. Guarded by the node's lock. */
+    private final List<Runnable> waitingChanges = new ArrayList<>();
 
     private final Queue<Runnable> settled = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unconfirmedReplyCount = new AtomicInteger();
@@ -34,7 +41,9 @@ public final class StalenessView {
     private volatile boolean isEnabled;
     private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
     private volatile long requestNanos = Deadlines.NEVER;
+    private volatile boolean isFarBehind;
     private long notedRequestNanos = Deadlines.NEVER;
+    private long catchingUpSinceNanos = Deadlines.NEVER;
 
     StalenessView(StalenessCheck check) {
         this.check = check;
@@ -53,7 +62,7 @@ public final class StalenessView {
             return;
         }
         check.expectClients(now);
-        if (notedRequestNanos != requestNanos || !waiting.isEmpty()) {
+        if (notedRequestNanos != requestNanos || !waiting.isEmpty() || !waitingChanges.isEmpty()) {
             notedRequestNanos = requestNanos;
             check.onRequest(now);
         }
@@ -62,6 +71,11 @@ public final class StalenessView {
     /** Called under the node's lock. */
     void addWaiting(Runnable request) {
         waiting.add(request);
+    }
+
+    /** Called under the node's lock. */
+    void addWaitingChange(Runnable change) {
+        waitingChanges.add(change);
     }
 
     /**
@@ -76,7 +90,11 @@ public final class StalenessView {
         if (!waiting.isEmpty() && !(state.expectsLease && state.staleness.isStale())) {
             settled.addAll(waiting);
             waiting.clear();
-        }
+            }
+            if (!waitingChanges.isEmpty() && (isFarBehind || at(now.nanos()) != Staleness.CATCHING_UP)) {
+                settled.addAll(waitingChanges);
+                waitingChanges.clear();
+            }
     }
 
     /** Resumes the requests that have waited. Called without the lock. */
@@ -90,7 +108,11 @@ public final class StalenessView {
         Staleness staleness = check.forAnswers(now);
         Staleness reported = staleness.isStale() ? check.judge(now) : staleness;
         long untilNanos = reported.isStale() ? Deadlines.NEVER : check.freshUntilNanos(now, pauseNanos);
-        boolean expectsLease = pauseNanos != Deadlines.NEVER && check.expectsLease(now);
+        long behindNanos = pauseNanos == Deadlines.NEVER ? Long.MAX_VALUE : timeCatchUp(now, reported);
+        if (isFarBehind != (behindNanos >= MAX_CATCH_UP_NANOS)) {
+            isFarBehind = behindNanos >= MAX_CATCH_UP_NANOS;
+        }
+        boolean expectsLease = behindNanos < MAX_SETTLING_NANOS && check.expectsLease(now);
         boolean releasesClients = (reported.isStale() && !expectsLease || check.isUnready()) && check.knowsOtherNodes();
         State old = state;
         if (staleness != old.staleness
@@ -100,6 +122,16 @@ public final class StalenessView {
                 || !isAbout(old.untilNanos, untilNanos)) {
             state = new State(staleness, reported, untilNanos, expectsLease, releasesClients);
         }
+    }
+
+    /** Returns for how long the node has been catching up. */
+    private long timeCatchUp(Now now, Staleness reported) {
+        if (reported != Staleness.CATCHING_UP) {
+            catchingUpSinceNanos = Deadlines.NEVER;
+            return 0;
+        }
+        catchingUpSinceNanos = Deadlines.earlier(catchingUpSinceNanos, now.nanos());
+        return now.nanos() - catchingUpSinceNanos;
     }
 
     private static boolean isAbout(long oldNanos, long newNanos) {
@@ -118,6 +150,11 @@ public final class StalenessView {
         }
         State current = state;
         return current.expectsLease && (current.staleness.isStale() || Deadlines.isDue(nanos, current.untilNanos));
+    }
+
+    /** Whether a node that is catching up has taken too long for a change to {@link NodeDriver#whenCaughtUp wait}. */
+    public boolean isFarBehind() {
+        return isFarBehind;
     }
 
     /** @param nanos the current time on the node's clock */

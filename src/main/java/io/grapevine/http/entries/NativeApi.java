@@ -6,7 +6,6 @@ import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.PlainJson;
 import io.grapevine.cache.Precondition;
-import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.config.Durations;
@@ -209,8 +208,8 @@ public final class NativeApi {
         }
         // A request with a session token fetches what its client has written.
         boolean hasSession = asked != null && asked.session() != null;
-        if (write.isChange() && !hasSession && cache.router().staleChanges().refuses(write.address)) {
-            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, StaleChanges.REFUSAL);
+        if (write.createsIfMissing() && !hasSession && cache.router().staleChanges().isUnknown(write.address)) {
+            exchange.staleness().awaitCatchUp(() -> write(exchange, owner, asked, write, answer));
         } else if (asked == null) {
             exchange.writeInBatch(owner, write, answer);
         } else {

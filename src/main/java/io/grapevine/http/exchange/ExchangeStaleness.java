@@ -1,6 +1,7 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.cache.KeyOwner;
+import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.http.exchange.HttpExchange.Step;
 import io.grapevine.http.syntax.BadRequestException;
@@ -11,7 +12,9 @@ import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the response to one request is marked as stale, or refused for that ({@code http.whenStale}). For the
@@ -74,14 +77,28 @@ public final class ExchangeStaleness {
 
     /** Runs a step when the node has the lease that it expects, or has waited long enough. */
     public void awaitLease(Step step) {
-        Executor executor = exchange.executor();
         exchange.pauseRequest();
-        cluster.whenSettled(() -> executor.execute(() -> {
-            if (!exchange.isClosed()) {
-                exchange.runAgain(step);
-                exchange.resumeRequest();
-            }
+        cluster.whenSettled(unlessClosed(() -> {
+            exchange.runAgain(step);
+            exchange.resumeRequest();
         }));
+    }
+
+    /** The result can be run on any thread. It does not keep a cancelled request in memory. */
+    private Runnable unlessClosed(Runnable action) {
+        Executor executor = exchange.executor();
+        AtomicReference<@Nullable Runnable> pending = new AtomicReference<>(() -> {
+            if (!exchange.isClosed()) {
+                action.run();
+            }
+        });
+        exchange.onClose(() -> pending.set(null));
+        return () -> executor.execute(() -> {
+            Runnable next = pending.getAndSet(null);
+            if (next != null) {
+                next.run();
+            }
+        });
     }
 
     private void begin(Step handler) throws BadRequestException {
@@ -118,6 +135,23 @@ public final class ExchangeStaleness {
     }
 
     // ---- for handlers
+
+    /** Tries a write again when the node has caught up, or refuses it if that takes too long. */
+    public void awaitCatchUp(Step write) {
+        StaleChanges changes = exchange.loop().cache().router().staleChanges();
+        if (changes.isFarBehind()) {
+            exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, StaleChanges.REFUSAL);
+            return;
+        }
+        changes.whenCaughtUp(unlessClosed(() -> exchange.runAgain(() -> {
+            before = cluster.staleness(exchange.begunNanos());
+            if (refuses() && before.isStale()) {
+                refuse(before.reason());
+            } else {
+                write.run();
+            }
+        })));
+    }
 
     /** To be called with the keys that a body names, before any is used. Returns false if the request is refused. */
     public boolean admitKeys(Stream<byte[]> keys) {

@@ -18,6 +18,8 @@ public enum CommandFlag {
     CONDITIONAL,
     /** It adds to an integer, and returns the sum. */
     COUNTER,
+    /** It changes a string or a decimal number, and takes a missing one for empty or 0. */
+    EDITS_VALUE,
     /** It handles each key separately and returns a count, so the keys may be at different servers. */
     COUNTS_KEYS,
     /** It reads all keys of a database. */

@@ -172,7 +172,9 @@ public final class Gate {
         if (mayWait && stale.mustWait(client, command)) {
             return stale.afterWait((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }
-        stale.check(client, command, request);
+        if (stale.createsUnknownKey(client, command, request)) {
+            return stale.afterCatchUp((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
+        }
         begin(client, command, request);
         if (fullCache.applyTo(command)) {
             return (sameClient, sameRequest, into) -> runPart(sameClient, command, sameRequest, into);

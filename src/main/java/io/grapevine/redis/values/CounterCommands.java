@@ -1,6 +1,7 @@
 package io.grapevine.redis.values;
 
 import static io.grapevine.redis.command.CommandFlag.COUNTER;
+import static io.grapevine.redis.command.CommandFlag.EDITS_VALUE;
 import static io.grapevine.redis.command.CommandFlag.FAST;
 
 import io.grapevine.cache.WriteBatch;
@@ -44,7 +45,8 @@ public final class CounterCommands {
                 .add("incrby", 3, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Adds an integer to a number.",
                         batched((client, request) -> add(request, request.integer(2))))
                 .add("decrby", 3, Keys.FIRST, Access.READ_WRITE, Set.of(COUNTER, FAST), "Subtracts an integer from a number.", batched(this::decrby))
-                .add("incrbyfloat", 3, Keys.FIRST, Access.READ_WRITE, "Adds a number with a fraction, exactly.", this::incrbyfloat);
+                .add("incrbyfloat", 3, Keys.FIRST, Access.READ_WRITE, Set.of(EDITS_VALUE),
+                        "Adds a number with a fraction, exactly.", this::incrbyfloat);
     }
 
     private BatchedHandler batched(BatchedHandler.Reader reader) {

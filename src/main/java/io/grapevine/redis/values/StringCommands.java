@@ -3,6 +3,7 @@ package io.grapevine.redis.values;
 import static io.grapevine.redis.command.CommandFlag.ALLOW_OOM;
 import static io.grapevine.redis.command.CommandFlag.CONDITIONAL;
 import static io.grapevine.redis.command.CommandFlag.CONDITION_OPTION;
+import static io.grapevine.redis.command.CommandFlag.EDITS_VALUE;
 import static io.grapevine.redis.command.CommandFlag.FAST;
 import static io.grapevine.redis.command.CommandFlag.GET_OPTION;
 import static io.grapevine.redis.command.CommandFlag.POPS;
@@ -58,11 +59,13 @@ public final class StringCommands {
                 .add("mget", -2, Keys.ALL, Access.READ, Set.of(FAST), "Returns the values of several keys.", this::mget)
                 .add("mset", -3, Keys.PAIRS, Access.WRITE, Set.of(FAST), "Writes several values.", this::mset)
                 .add("msetnx", -3, Keys.PAIRS, Access.WRITE, Set.of(CONDITIONAL), "Writes several values if none of the keys has one.", this::msetnx)
-                .add("append", 3, Keys.FIRST, Access.READ_WRITE, "Appends to a value.", this::append)
+                .add("append", 3, Keys.FIRST, Access.READ_WRITE, Set.of(EDITS_VALUE), "Appends to a value.",
+                        this::append)
                 .add("strlen", 2, Keys.FIRST, Access.READ, Set.of(FAST), "Returns the length of a value in bytes.", this::strlen)
                 .add("getrange", 4, Keys.FIRST, Access.READ, "Returns a part of a value.", this::getrange)
                 .add("substr", 4, Keys.FIRST, Access.READ, "The old name of GETRANGE.", this::getrange)
-                .add("setrange", 4, Keys.FIRST, Access.READ_WRITE, "Replaces a part of a value.", this::setrange);
+                .add("setrange", 4, Keys.FIRST, Access.READ_WRITE, Set.of(EDITS_VALUE), "Replaces a part of a value.",
+                        this::setrange);
     }
 
     // ---- one value
