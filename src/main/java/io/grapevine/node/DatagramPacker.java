@@ -144,12 +144,14 @@ final class DatagramPacker {
             if (next != null && !next.to().equals(first.to())) {
                 postponed = next;
             }
-            if (probe && (hasReport || add(builder, roster.report()))) {
-                add(builder, replication.gossip().message(now, membership.peerAt(first.to())));
-            }
-            // A starting node waits for a roster, so it gets this notice before it can turn ready.
-            if ((probe || hasReport) && !open && transfers.isCopyPending(first.to())) {
+            hasReport = hasReport || probe && add(builder, roster.report());
+            // A starting node waits for a roster, so it gets this notice before it can turn ready. The notice precedes
+            // the digest, because a report and a digest without it say that no copy is pending.
+            if (hasReport && !open && transfers.isCopyPending(first.to())) {
                 add(builder, new RemovalsMessage(RemovalsMessage.Type.PENDING));
+            }
+            if (probe && hasReport) {
+                add(builder, replication.gossip().message(now, membership.peerAt(first.to())));
             }
             if (ofMembership && !open) {
                 List<MemberRecord> news = membership.updates(builder.remainingBytes());

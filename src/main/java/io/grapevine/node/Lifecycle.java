@@ -205,8 +205,9 @@ public final class Lifecycle {
         if (!roster.tryJoin(now)) {
             return new Readiness(false, "starting: waiting for the roster of the other nodes");
         }
-        if (!transfers.tryFinishStart(now)) {
-            return new Readiness(false, "starting: copying the removals that an absent member has missed");
+        if (!transfers.tryFinishStart()) {
+            return new Readiness(false, "starting: copying the removals that an absent member has missed;"
+                    + " the other nodes send them to this node's gossip port over TCP");
         }
         quorum.onReady();
         return new Readiness(true, replication.readiness().readyReason());

@@ -107,12 +107,11 @@ final class MessageRouter {
             }
         }
         checkSender(now, envelope.sender());
+        transfers.onDatagram(envelope.sender(), envelope.messages());
         followClock(now, envelope, wallMillis);
         for (NodeMessage message : envelope.messages()) {
             if (message instanceof RosterMessage ofRoster && !own) {
                 apply(message, () -> onRoster(now, envelope.sender(), ofRoster));
-            } else if (message instanceof RemovalsMessage) {
-                transfers.onPending(now, envelope.sender());
             }
         }
         for (NodeMessage message : envelope.messages()) {

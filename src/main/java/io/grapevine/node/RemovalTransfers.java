@@ -8,7 +8,10 @@ import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.RemovalsMessage;
+import io.grapevine.protocol.ReplicationMessage.Gossip;
+import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.Removals;
 import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.replication.RetainedRemovals.Cursor;
@@ -68,8 +71,8 @@ final class RemovalTransfers {
     private final Membership membership;
     private final NodeStreams streams;
     private final List<Target> targets = new ArrayList<>();
-    /** Until when this starting node waits for the next part from each peer. */
-    private final Map<Origin, Long> sources = new LruMap<>(MAX_SOURCES);
+    /** Whether this starting node has the whole copy of each peer that has announced one. */
+    private final Map<Origin, Boolean> sources = new LruMap<>(MAX_SOURCES);
 
     private boolean areTargetsCurrent;
     private boolean isStarting = true;
@@ -83,10 +86,16 @@ final class RemovalTransfers {
 
     // ---- receiving
 
-    /** A peer has announced a copy in a datagram. */
-    void onPending(Now now, Origin sender) {
-        if (isStarting) {
-            sources.putIfAbsent(sender, now.nanos() + 2 * SILENCE_NANOS);
+    /** A peer repeats its announcement with each probe, until the copy is complete or no longer needed. */
+    void onDatagram(Origin sender, List<NodeMessage> messages) {
+        if (!isStarting) {
+            return;
+        }
+        if (messages.stream().anyMatch(RemovalsMessage.class::isInstance)) {
+            sources.putIfAbsent(sender, false);
+        } else if (messages.stream().anyMatch(RosterMessage.class::isInstance)
+                && messages.stream().anyMatch(Gossip.class::isInstance)) {
+            sources.remove(sender, false);
         }
     }
 
@@ -100,17 +109,17 @@ final class RemovalTransfers {
             retained.merge(records.get(i), records.get(i + 1));
         }
         if (isStarting) {
-            sources.put(sender, now.nanos() + (message.type() == RemovalsMessage.Type.PART ? 2 * SILENCE_NANOS : 0));
+            sources.put(sender, message.type() != RemovalsMessage.Type.PART);
         }
         streams.send(stream, new RemovalsMessage(RemovalsMessage.Type.ACK));
     }
 
-    /** Whether this node may turn ready. It gives up on a peer that cannot connect to it. Once true, it stays true. */
-    boolean tryFinishStart(Now now) {
+    /** Whether this node may turn ready. Once true, it stays true. */
+    boolean tryFinishStart() {
         if (isStarting) {
             isStarting = sources.entrySet().stream()
                     .anyMatch(
-                            source -> source.getValue() - now.nanos() > 0 && membership.peer(source.getKey()) != null);
+                            source -> !source.getValue() && membership.peer(source.getKey()) != null);
         }
         return !isStarting;
     }

@@ -240,8 +240,9 @@ final class AbsentMemberScenario {
         });
     }
 
-    @Test
-    void aRestartedNodeHasAllRecordsWhenItTurnsReady() {
+    @ParameterizedTest
+    @ValueSource(ints = {3, 30})
+    void aRestartedNodeHasAllRecordsWhenItTurnsReady(int secondsWithoutTcp) {
         simulate(false, run -> {
             cutOff(run);
             run.simulator.run(20 * SECOND);
@@ -251,7 +252,7 @@ final class AbsentMemberScenario {
             run.simulator.run(20 * SECOND);
             run.cluster.network.add(new Cut(EnumSet.of(Protocol.TCP), (from, to) -> true));
             second.start();
-            run.simulator.after(3 * SECOND, () -> {
+            run.simulator.after(secondsWithoutTcp * SECOND, () -> {
                 run.faults.reconnect();
                 cutOff(run);
             });
