@@ -203,6 +203,11 @@ public final class TypedEntries {
         return entries.lastExpired(key);
     }
 
+    /** Whether a key with this hash has expired entries, which another node may have renewed. */
+    public boolean hasExpired(long keyHash) {
+        return entries.hasExpired(keyHash);
+    }
+
     /** The highest timestamp among the expired entries of a key; 0 if it has none. */
     public long lastExpiredWrite(Now now, Key key) {
         siblings.expireDue(now, key);

@@ -39,8 +39,9 @@ final class LateWrites {
      *
      * @param deadlineNanos when the key expires, on this node's clock; {@link VersionedEntry#FOREVER} if it does not
      * @param hadValue whether the key had a value when it was touched
+     * @param followsExpiry whether a change had created that value after another one had expired here
      */
-    private record Touch(long touched, long deadlineNanos, boolean hadValue) {}
+    private record Touch(long touched, long deadlineNanos, boolean hadValue, boolean followsExpiry) {}
 
     LateWrites(OrMap map, Removals removals) {
         this.map = map;
@@ -76,7 +77,9 @@ final class LateWrites {
     /** @param leftNanos as for {@link OrMap#touch} */
     void onTouched(Now now, Key key, long leftNanos, long timestamp) {
         long deadlineNanos = leftNanos == VersionedEntry.FOREVER ? VersionedEntry.FOREVER : now.nanos() + Math.min(leftNanos, VersionedEntry.MAX_LEFT_NANOS);
-        touches.put(key.hash(), new Touch(timestamp, deadlineNanos, map.peek(key, now.nanos()) != null));
+        Entry shown = map.peek(key, now.nanos());
+        boolean followsExpiry = shown != null && shown.kind() == EntryKind.TYPED && map.typed().hasExpired(key.hash());
+        touches.put(key.hash(), new Touch(timestamp, deadlineNanos, shown != null, followsExpiry));
     }
 
     /** A late write does not get this change, so it must not get the touch that came before the change either. */
@@ -146,9 +149,11 @@ final class LateWrites {
         if (change == null || entry == null || entry.touch() >= change.touched) {
             return;
         }
-        // The merge passes a touch on to the versions of its own value, so this is another one. And a touch that has
-        // found the key missing does not overrule a renewal.
-        if (change.hadValue ? entry.kind() != EntryKind.TYPED : !entry.wasTouched()) {
+        // The merge passes a touch on to the versions of its own value, so this is another one. And a touch does not
+        // overrule the renewal of a value that had expired here.
+        boolean isOtherValue = change.hadValue && entry.kind() == EntryKind.TYPED;
+        boolean isRenewed = (!change.hadValue || change.followsExpiry) && entry.wasTouched();
+        if (!isOtherValue && !isRenewed) {
             writes.retouch(now, entry, change.touched, change.deadlineNanos);
         }
     }

@@ -169,6 +169,34 @@ final class AbsentMemberScenario {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void aRenewedPutDoesNotTakeTheTouchOfItsBackdatedSuccessor(boolean keepsTtl, boolean isChanged) {
+        simulate(false, run -> {
+            MergedValues renewed = key(run, 1, "counter");
+            renewed.put(ValueType.COUNTER, 0, 0, 10 * SECOND);
+            run.simulator.run(SECOND);
+            if (keepsTtl) {
+                renewed.put(ValueType.COUNTER, 0, 0, WriteOptions.KEEP_TTL);
+            }
+            if (isChanged) {
+                renewed.add(ValueType.COUNTER, 1, 0, HOUR);
+            }
+            run.simulator.run(SECOND);
+            cutOff(run);
+            renewed.touch(HOUR);
+            run.simulator.run(20 * SECOND);
+            key(run, 3, "counter").add(ValueType.COUNTER, 2, 0, HOUR);
+            key(run, 3, "counter").touch(20 * SECOND);
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+
+            for (int node = 1; node <= 3; node++) {
+                assertThat(shown(run, node, "counter")).isEqualTo(isChanged ? "{0, 1}" : "{0}");
+            }
+        });
+    }
+
     /** One node creates values and goes on changing them, although another node has removed their keys in between. */
     private static void missRemoval(Run run, int writer, int remover, boolean isPrefix) {
         key(run, writer, "patched").add(ValueType.DOCUMENT, 0, 0, HOUR);

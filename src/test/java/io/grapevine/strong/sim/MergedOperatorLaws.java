@@ -53,7 +53,8 @@ final class MergedOperatorLaws {
         "6100025, a node kept a version that its own tombstone had ended",
         "6100026, a hash that was backdated to before a removal let the removed counter return",
         "6100081, the same with a document",
-        "6100128, the same with another counter"
+        "6100128, the same with another counter",
+        "7000002, a renewed put took the touch of its backdated successor"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
