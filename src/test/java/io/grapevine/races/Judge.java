@@ -143,7 +143,8 @@ final class Judge {
             next.accept(call.after(), Basis.EXCEPTION_A);
         }
         // A value can lose to one of another type, before a third value arrives with which it would have merged.
-        if (sides.size() > 2
+        if (sides.stream().filter(side -> side.last().type() == value.type()).count() == 2
+                && sides.size() > 2
                 && call.createsValue()
                 && request.hasWrongType(value)
                 && value.beginning() < call.position()) {
