@@ -74,6 +74,7 @@ public final class StaleChanges {
     private static boolean await(Consumer<Runnable> event) {
         CompletableFuture<Boolean> happened = new CompletableFuture<>();
         event.accept(() -> happened.complete(true));
-        return happened.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS).join();
+        return happened.completeOnTimeout(false, MAX_WAIT_SECONDS, TimeUnit.SECONDS)
+                .join();
     }
 }

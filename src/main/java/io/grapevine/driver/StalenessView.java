@@ -90,11 +90,11 @@ public final class StalenessView {
         if (!waiting.isEmpty() && !(state.expectsLease && state.staleness.isStale())) {
             settled.addAll(waiting);
             waiting.clear();
-            }
-            if (!waitingChanges.isEmpty() && (isFarBehind || at(now.nanos()) != Staleness.CATCHING_UP)) {
-                settled.addAll(waitingChanges);
-                waitingChanges.clear();
-            }
+        }
+        if (!waitingChanges.isEmpty() && (isFarBehind || at(now.nanos()) != Staleness.CATCHING_UP)) {
+            settled.addAll(waitingChanges);
+            waitingChanges.clear();
+        }
     }
 
     /** Resumes the requests that have waited. Called without the lock. */

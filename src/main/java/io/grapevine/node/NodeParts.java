@@ -81,18 +81,12 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
-        replication.setReadsStablePatches(peer -> {
-            MemberRecord member = membership.member(peer);
-            return member != null && member.can(MemberTraits.STABLE_PATCHES);
-        });
+        replication.setReadsStablePatches(peer -> can(peer, MemberTraits.STABLE_PATCHES));
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
                 roster, transfers, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
         replication.replies().setPermit(lease);
-        replication.writes().setReadsKeyDeaths(peer -> {
-            MemberRecord member = membership.member(peer);
-            return member != null && member.can(MemberTraits.LEASES);
-        });
+        replication.writes().setReadsKeyDeaths(peer -> can(peer, MemberTraits.LEASES));
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);
@@ -103,5 +97,10 @@ final class NodeParts {
         long capabilities = settings.voterBits() | (MemberTraits.region(settings.labels()) == null ? 0 : MemberTraits.RELAYS) | settings.capabilities();
         return new MemberRecord(settings.name(), origin, now.wallMillis(), settings.advertised(), settings.http(), 1, false,
                 settings.connect() ? MemberState.ALIVE : MemberState.LEFT, null, new MemberTraits(capabilities, settings.labels()));
+    }
+
+    private boolean can(Origin peer, long capability) {
+        MemberRecord member = membership.member(peer);
+        return member != null && member.can(capability);
     }
 }

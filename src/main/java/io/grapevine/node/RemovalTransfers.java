@@ -118,8 +118,7 @@ final class RemovalTransfers {
     boolean tryFinishStart() {
         if (isStarting) {
             isStarting = sources.entrySet().stream()
-                    .anyMatch(
-                            source -> !source.getValue() && membership.peer(source.getKey()) != null);
+                    .anyMatch(source -> !source.getValue() && membership.peer(source.getKey()) != null);
         }
         return !isStarting;
     }

@@ -34,6 +34,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What HTTP clients see of a node that is stale, loading or draining. Each node has threads of its own. */
 @Slow
@@ -362,6 +364,22 @@ final class StaleNodeTest {
             soon().until(() -> isFresh(http(0)));
             assertThat(call("GET /v1/entries/session", "")).startsWith("http/1.1 404");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"majority", "2"})
+    void aWriteThatNeedsFewerAcksStillWaitsUntilASilentPeerIsStale(String acks) throws Exception {
+        start(3);
+        NodeDriver silent = node(2).driver();
+        soon().until(() -> !call("PUT /v1/entries/b", "v").contains(STALE) && isFresh(http(2)));
+        freeze(2);
+
+        String response = call("PUT /v1/entries/a", "v", "Grapevine-Acks: " + acks);
+
+        boolean isUnmarked = response.startsWith("http/1.1 201") && !response.contains(STALE);
+        assertThat(isUnmarked && !silent.staleness().at(silent.nanos()).isStale())
+                .as(response)
+                .isFalse();
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.Key;
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -149,6 +150,14 @@ class CatchingUpIT {
         }
         await("it names the maxBytes it would need").atMost(Patience.TIME).until(() ->
                 new String(Cluster.client(small).call("GET", "/health/ready", new byte[0]).body(), StandardCharsets.UTF_8).contains("maxBytes"));
+        // The node may have shed this key, so the addition waits for it in vain.
+        NodeClient patient = new NodeClient("http://127.0.0.1:" + small.http().port(), Patience.MILLIS);
+        AtomicLong attempts = new AtomicLong();
+        Patience.soon().until(() -> {
+            String path = "/v1/counters/n" + attempts.incrementAndGet() + "?add=1";
+            return patient.must("POST", path, new byte[0]).statusCode() == 503;
+        });
+        assertThat(small.cache().get("n" + attempts.get())).isNull();
         await().atMost(Patience.TIME).until(() -> IntStream.range(0, 3).allMatch(i -> cluster.client(i).ready() == 200));
         put(cluster.node(0), "after", value);
         await().atMost(Patience.TIME).until(() -> cluster.client(2).get("after").length() == 1_000);

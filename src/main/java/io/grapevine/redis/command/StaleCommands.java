@@ -70,7 +70,8 @@ final class StaleCommands {
         }
         return switch (command.group()) {
             case "generic" -> false;
-            case "string" -> command.has(CommandFlag.EDITS_VALUE) || command.orderNeed().kindOf(request) != null;
+            case "string" ->
+                command.has(CommandFlag.EDITS_VALUE) || command.orderNeed().kindOf(request) != null;
             default -> true;
         };
     }

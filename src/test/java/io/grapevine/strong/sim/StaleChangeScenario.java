@@ -41,8 +41,15 @@ final class StaleChangeScenario {
     }
 
     @ParameterizedTest
-    @CsvSource({"APPEND quota 0,300001", "SETRANGE quota 0 2,300000", "SETBIT quota 0 1,300000", "SETNX quota 0,300000",
-        "SET quota 0 NX,300000", "DECR quota,300000", "INCRBYFLOAT quota 0.5,300000"})
+    @CsvSource({
+        "APPEND quota 0,300001",
+        "SETRANGE quota 0 2,300000",
+        "SETBIT quota 0 1,300000",
+        "SETNX quota 0,300000",
+        "SET quota 0 NX,300000",
+        "DECR quota,300000",
+        "INCRBYFLOAT quota 0.5,300000"
+    })
     void aChangeOfAMissingKeyWaitsForASlowCatchUp(String command, int length) {
         withCluster(run -> {
             run.faults.partition(Stories.machines(run, 1), EnumSet.of(Protocol.TCP), 3 * SECOND);
