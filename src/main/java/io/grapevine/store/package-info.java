@@ -34,7 +34,7 @@
  * An entry with a key of 16 bytes and a value of 100 has a slot of 176 bytes, or 192 with a ttl, and takes about twelve more in key index and digest tree. After many
  * removals, up to a quarter of the slots of a size may be free.
  *
- * <p>What is measured (docs/contributing/BENCHMARKS.md) beyond that is the node itself, and free space in heap regions and tables. Ended entries cost nothing
+ * <p>What the benchmark {@code memory} measures beyond that is the node itself, and free space in heap regions and tables. Ended entries cost nothing
  * each: their numbers are kept as ranges.
  *
  * <p><b>Members</b> take one small row each, because every node knows all others: 25 million rows for 5,000 nodes in a simulator.

@@ -79,16 +79,13 @@ final class ReportCommand implements Callable<Integer> {
     private static String chart() {
         JsonNode zones = stored("zones");
         JsonNode failover = stored("failover");
-        JsonNode embedded = stored("embedded");
         return PanelChart.svg("Lower is better. Each panel has its own scale.", "Grapevine", List.of(
                 panel("Three zones: a page of 20 reads and a write, ms", zones, ZonesCommand.PAGE),
                 panel("Three zones: stale reads in another zone, %", zones, ZonesCommand.STALE_ELSEWHERE),
                 panel("Partition: acknowledged writes that are lost", failover, FailoverCommand.Fault.PARTITION.lostColumn()),
                 panel("Partition: seconds without service", failover, FailoverCommand.Fault.PARTITION.outageColumn()),
                 panel("kill -9: seconds without service", failover, FailoverCommand.Fault.KILL.outageColumn()),
-                panel("Pause: seconds without service", failover, FailoverCommand.Fault.PAUSE.outageColumn()),
-                panel("Embedded: get, µs", embedded, EmbeddedCommand.GET),
-                panel("Embedded: put, µs", embedded, EmbeddedCommand.PUT)));
+                panel("Pause: seconds without service", failover, FailoverCommand.Fault.PAUSE.outageColumn())));
     }
 
     private static PanelChart.Panel panel(String title, JsonNode document, String column) {

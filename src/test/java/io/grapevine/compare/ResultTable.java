@@ -55,7 +55,7 @@ final class ResultTable {
             columns.forEach(column -> text.append(cell(row.getValue().path(column))).append(" |"));
             text.append('\n');
         }
-        int rounds = table.findPath("rounds").size();
+        int rounds = table.findValues("rounds").stream().mapToInt(JsonNode::size).max().orElse(0);
         return text + "\n" + document.required("conditions").asText() + "\n" + (rounds == 1 ? "One round" : "Medians and ranges of " + rounds + " rounds")
                 + ", on " + document.required("date").asText() + ".\n";
     }
