@@ -100,15 +100,23 @@
       **/RunStatsScenario.java,
       **/TransferRateTest.java
     </tests.long>
-    <!-- Simulations that run for minutes in CI. With -Dall, they get a JVM with the second compiler, which makes them
+    <!-- Simulations that run for minutes in CI. With -Dall, they get JVMs with the second compiler, which makes them
       two to three times faster. -->
     <tests.optimized>
+      **/crdt/OrMapLaws.java,
+      **/crdt/SmallScopeLaws.java,
+      **/node/*Laws.java,
+      **/node/*Scenario.java,
+      **/races/*Laws.java,
+      **/strong/sim/*Laws.java,
+      **/strong/sim/*Scenario.java,
       **/ChaosLaws.java,
-      **/MembershipOperatorLaws.java,
-      **/MergedOperatorLaws.java,
-      **/RaceLaws.java,
+      **/HitRatesLaws.java,
+      **/OldValuesLaws.java,
       **/RegionsLaws.java,
-      **/SmallScopeLaws.java
+      **/RemovedValuesLaws.java,
+      **/RosterLaws.java,
+      **/TypedValueLaws.java
     </tests.optimized>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
@@ -861,8 +869,8 @@
                 </goals>
                 <configuration>
                   <argLine>${tests.jvmOptions} -XX:TieredStopAtLevel=4</argLine>
-                  <!-- One JVM compiles the node once, and the simulations have a thread for each core. -->
-                  <forkCount>1</forkCount>
+                  <!-- Most simulations have one thread, and never wait. -->
+                  <forkCount>1C</forkCount>
                   <includes combine.self="override">
                     <include>${tests.optimized}</include>
                   </includes>
