@@ -23,9 +23,9 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP interface of Gossip-Cache: {@code /set}, {@code /get/{key}} and {@code /delete/{key}}. For one event loop. */
@@ -72,7 +72,7 @@ public final class GossipCacheApi {
         }
         AccessGuard accessGuard = AccessGuard.of(loop);
         if (accessGuard != null && !accessGuard.mayWrite(exchange, request.key())
-                || !exchange.staleness().admitKeys(Stream.of(request.key()))) {
+                || !exchange.staleness().admitKeys(List.of(request.key()), key -> key)) {
             return;
         }
         byte[] value = request.value();

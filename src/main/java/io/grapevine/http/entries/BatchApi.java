@@ -75,7 +75,7 @@ public final class BatchApi {
         long inputBytes = bodyBytes + (long) ITEM_BYTES * items.size();
         if (items.size() > BatchItem.MAX_COUNT) {
             exchange.refuse(413, tooLong);
-        } else if (!exchange.staleness().admitKeys(items.stream().map(item -> item.key))) {
+        } else if (!exchange.staleness().admitKeys(items, item -> item.key)) {
             return;
         } else if (exchange.route() == Route.BATCH_GET) {
             checkSourceKeys(items, asked);

@@ -33,12 +33,14 @@ final class BatchResults {
     private static final byte[] BASE64 = utf8(",\"base64\":");
     private static final byte[] VALUE = utf8(",\"value\":");
     private static final int TYPICAL_FIELD_BYTES = 192;
+    /** Longer values are often not copied into the response. */
+    private static final int SHORT_VALUE_BYTES = 1_024;
 
     private final HttpExchange exchange;
     private final List<BatchItem> items;
     private final Result[] results;
 
-    private final ResponseBody out;
+    private final ResponseBody out = new ResponseBody(0);
     private final byte[] digits = new byte[Math.max(Etags.MAX_BYTES, Math.max(Ttls.MAX_BYTES, Decimal.MAX_DIGITS))];
     /** Reused for each value. */
     private byte[] value = {};
@@ -51,7 +53,6 @@ final class BatchResults {
         this.exchange = exchange;
         this.items = items;
         this.results = new Result[items.size()];
-        this.out = new ResponseBody(bytesWithoutValues(items));
     }
 
     /** About how long the response to these items is, apart from values. */
@@ -82,6 +83,7 @@ final class BatchResults {
 
     /** Sends the response. Each item has to have its result. */
     void send() {
+        out.expect(bytesWithoutValues(items) + shortValueBytes());
         out.write(utf8("{\"entries\":["));
         for (BatchItem item : items) {
             if (item.index > 0) {
@@ -93,6 +95,15 @@ final class BatchResults {
         }
         out.write(utf8("]}"));
         exchange.answer(200, MediaType.JSON, out);
+    }
+
+    private long shortValueBytes() {
+        long bytes = 0;
+        for (Result result : results) {
+            int size = result.status == 200 && result.entry != null ? result.entry.valueLength() : 0;
+            bytes += size <= SHORT_VALUE_BYTES ? size : 0;
+        }
+        return bytes;
     }
 
     private void addKey(byte[] address) {

@@ -77,13 +77,14 @@ public final class CounterApi {
             Problem.answer(exchange, 412, NativeApi.preconditionDetail(entry));
             return;
         }
+        CharSequence seconds = entry == null ? "" : Ttls.header(entry.ttlNanos());
         if (entry != null) {
-            exchange.header(Ttls.HEADER, Ttls.header(entry.ttlNanos()));
+            exchange.header(Ttls.HEADER, seconds);
         }
         if (result.isDone()) {
             CacheEntry counter = result.written();
             exchange.header(HttpHeaders.ETAG, exchange.loop().etags().of(counter));
-            CharSequence ttl = counter.ttlNanos() == WriteOptions.FOREVER ? "null" : Ttls.header(counter.ttlNanos());
+            CharSequence ttl = counter.ttlNanos() == WriteOptions.FOREVER ? "null" : seconds;
             long sum = Long.parseLong(counter.text());
             exchange.answer(200, MediaType.JSON, "{\"sum\":" + sum + ",\"ttl\":" + ttl + "}");
             return;

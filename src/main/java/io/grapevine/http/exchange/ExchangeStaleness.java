@@ -11,9 +11,10 @@ import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,13 +155,17 @@ public final class ExchangeStaleness {
     }
 
     /** To be called with the keys that a body names, before any is used. Returns false if the request is refused. */
-    public boolean admitKeys(Stream<byte[]> keys) {
-        if (keys.allMatch(this::isStrong)) {
-            onConfirmed();
-        } else if (refuses() && before.isStale()) {
-            refuse(before.reason());
-            return false;
+    public <T> boolean admitKeys(List<T> items, Function<T, byte[]> keyOf) {
+        for (T item : items) {
+            if (!isStrong(keyOf.apply(item))) {
+                boolean isRefused = refuses() && before.isStale();
+                if (isRefused) {
+                    refuse(before.reason());
+                }
+                return !isRefused;
+            }
         }
+        onConfirmed();
         return true;
     }
 

@@ -82,6 +82,14 @@ public final class ResponseBody extends OutputStream {
 
     // ---- copies
 
+    /** Makes room for about so many more bytes in one piece, which is faster to write and to send than several. */
+    public void expect(long bytes) {
+        seal();
+        chunk = new byte[(int) Math.min(bytes, PART_BYTES)];
+        start = 0;
+        end = 0;
+    }
+
     @Override
     public void write(int oneByte) {
         if (end == chunk.length) {
@@ -133,10 +141,7 @@ public final class ResponseBody extends OutputStream {
     }
 
     private void nextChunk() {
-        seal();
-        chunk = new byte[Math.min(2 * chunk.length + 256, PART_BYTES / 4)];
-        start = 0;
-        end = 0;
+        expect(Math.min(2 * chunk.length + 256, PART_BYTES / 4));
     }
 
     private void seal() {
