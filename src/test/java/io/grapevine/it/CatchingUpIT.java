@@ -158,6 +158,12 @@ class CatchingUpIT {
             return patient.must("POST", path, new byte[0]).statusCode() == 503;
         });
         assertThat(small.cache().get("n" + attempts.get())).isNull();
+        Patience.soon().until(() -> {
+            String item = "{'key':'n" + attempts.incrementAndGet() + "','value':'v','ifNoneMatch':'*'}";
+            byte[] batch = bytes(("{'entries':[" + item + "]}").replace('\'', '"'));
+            return patient.must("POST", "/v1/batch/put", batch).statusCode() == 503;
+        });
+        assertThat(small.cache().get("n" + attempts.get())).isNull();
         await().atMost(Patience.TIME).until(() -> IntStream.range(0, 3).allMatch(i -> cluster.client(i).ready() == 200));
         put(cluster.node(0), "after", value);
         await().atMost(Patience.TIME).until(() -> cluster.client(2).get("after").length() == 1_000);

@@ -5,6 +5,7 @@ import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
+import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.ConsistentRequests;
@@ -63,8 +64,7 @@ final class BatchWrite {
             return;
         }
         if (asked == null || asked.session() == null) {
-            accepted.forEach(this::writeHere);
-            submitToLeader();
+            writeAll(accepted);
             return;
         }
         consistent.forEach(
@@ -77,6 +77,20 @@ final class BatchWrite {
                 },
                 (index, reason) -> results.refuse(accepted.get(index), 503, reason),
                 this::submitToLeader);
+    }
+
+    private void writeAll(List<BatchItem> accepted) {
+        StaleChanges changes = cache.router().staleChanges();
+        if (changes.isCatchingUp()
+                && accepted.stream().anyMatch(item -> writeOf(item).createsIfMissing() && changes.isUnknown(item.key))) {
+            exchange.staleness().awaitCatchUp(() -> {
+                exchange.checkDeadline();
+                writeAll(accepted);
+            });
+        } else {
+            accepted.forEach(this::writeHere);
+            submitToLeader();
+        }
     }
 
     private boolean accepts(BatchItem item) {
