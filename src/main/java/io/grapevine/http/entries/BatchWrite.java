@@ -82,7 +82,8 @@ final class BatchWrite {
     private void writeAll(List<BatchItem> accepted) {
         StaleChanges changes = cache.router().staleChanges();
         if (changes.isCatchingUp()
-                && accepted.stream().anyMatch(item -> writeOf(item).createsIfMissing() && changes.isUnknown(item.key))) {
+                && accepted.stream()
+                        .anyMatch(item -> writeOf(item).createsIfMissing() && changes.isUnknown(item.key))) {
             exchange.staleness().awaitCatchUp(() -> {
                 exchange.checkDeadline();
                 writeAll(accepted);

@@ -172,7 +172,7 @@ public final class Gate {
         if (mayWait && stale.mustWait(client, command)) {
             return stale.afterWait((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }
-        if (stale.createsUnknownKey(client, command, request)) {
+        if (stale.mustCatchUp(client, command, request)) {
             return stale.afterCatchUp((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }
         begin(client, command, request);

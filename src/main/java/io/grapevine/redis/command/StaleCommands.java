@@ -2,13 +2,15 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.StaleChanges;
 import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.Transaction.QueuedCommand;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Request;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Applies {@link StaleChanges} to the commands on merged keys. Scripts and transactions wait too, but are never
- * refused, because that would stop them halfway. For one event loop.
+ * Applies {@link StaleChanges} to the commands on merged keys. A script or a transaction waits or is refused as a
+ * whole, before it begins. For one event loop.
  */
 final class StaleCommands {
 
@@ -32,11 +34,8 @@ final class StaleCommands {
         return after(changes::whenSettled, rest);
     }
 
-    /** The same for a command that {@link #createsUnknownKey}. */
-    Handler afterCatchUp(Handler rest) throws CommandException {
-        if (changes.isFarBehind()) {
-            throw new CommandException("TRYAGAIN " + StaleChanges.REFUSAL);
-        }
+    /** The same for a command that {@link #mustCatchUp}. */
+    Handler afterCatchUp(Handler rest) {
         return after(changes::whenCaughtUp, rest);
     }
 
@@ -54,25 +53,75 @@ final class StaleCommands {
         };
     }
 
-    boolean createsUnknownKey(Client client, Command command, Request request) throws CommandException {
-        if (!createsIfMissing(command, request) || client.isAtLeader() || !changes.isCatchingUp()) {
+    /** Whether a command waits until the node has caught up. Throws its refusal if that takes too long. */
+    boolean mustCatchUp(Client client, Command command, Request request) throws CommandException {
+        if (!(command.isExec() || dependsOnValues(command, request))
+                || client.isAtLeader()
+                || !changes.isCatchingUp()) {
             return false;
         }
         // An earlier command of the pipeline may create the key.
         client.connection().executeWrites();
-        return changes.isUnknown(request.key(1));
+        Transaction transaction = client.transaction();
+        List<QueuedCommand> parts =
+                transaction == null ? List.of(new QueuedCommand(command, request)) : transaction.queue();
+        boolean mayUndoWrite = transaction != null && client.watchedCount() > 0;
+        boolean usesUnknownKey =
+                mayUndoWrite && client.watched().keySet().stream().anyMatch(key -> changes.isUnknown(key.array()));
+        for (QueuedCommand part : parts) {
+            if (dependsOnValues(part.command(), part.request())) {
+                mayUndoWrite |= !merges(part.command());
+                usesUnknownKey |= hasUnknownKey(part.command(), part.request());
+            }
+        }
+        if (!changes.isFarBehind()) {
+            return mayUndoWrite || usesUnknownKey;
+        } else if (usesUnknownKey) {
+            if (transaction != null) {
+                client.endTransaction();
+            }
+            throw new CommandException("TRYAGAIN " + StaleChanges.REFUSAL);
+        }
+        return false;
     }
 
-    /** Whether it adds to a value, or writes one on a condition. */
-    private static boolean createsIfMissing(Command command, Request request) {
-        if (!command.isSingleWrite() || command.has(CommandFlag.ALLOW_OOM)) {
+    private boolean hasUnknownKey(Command command, Request request) {
+        Keys keys = KeyPositions.keys(command);
+        try {
+            for (int key = keys.next(request, 0); key > 0; key = keys.next(request, key)) {
+                if (changes.isUnknown(request.key(key))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (CommandException invalidKey) {
+            // The command reports that when it runs.
             return false;
         }
-        return switch (command.group()) {
-            case "generic" -> false;
-            case "string" ->
-                command.has(CommandFlag.EDITS_VALUE) || command.orderNeed().kindOf(request) != null;
-            default -> true;
-        };
+    }
+
+    /** Whether what it stores depends on what it finds. Plain writes, touches, removals and pops do not count. */
+    private static boolean dependsOnValues(Command command, Request request) {
+        if (!command.mayWrite() || command.has(CommandFlag.POPS) || KeyPositions.keys(command) == Keys.NONE) {
+            return false;
+        } else if (command.keys() == Keys.FIRST_TWO || command.runsScript()) {
+            return true;
+        }
+        return !command.has(CommandFlag.ALLOW_OOM)
+                && switch (command.group()) {
+                    case "generic" -> false;
+                    case "string" ->
+                        command.has(CommandFlag.EDITS_VALUE)
+                                || command.orderNeed().kindOf(request) != null
+                                || command.keys() == Keys.COUNTED_PAIRS;
+                    default -> true;
+                };
+    }
+
+    /** Whether it is a change, which cannot replace a newer value. */
+    private static boolean merges(Command command) {
+        boolean storesString =
+                command.group().equals("string") || command.group().equals("bitmap");
+        return command.isSingleWrite() && (!storesString || command.has(CommandFlag.COUNTER));
     }
 }

@@ -12,7 +12,9 @@ import io.grapevine.cache.UnavailableException;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.strong.sim.Network.Protocol;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,16 +50,36 @@ final class StaleChangeScenario {
         "SETNX quota 0,300000",
         "SET quota 0 NX,300000",
         "DECR quota,300000",
-        "INCRBYFLOAT quota 0.5,300000"
+        "INCRBYFLOAT quota 0.5,300000",
+        "MSETNX other 0 quota 0,300000",
+        "MSETEX 1 quota 0 NX,300000",
+        "RENAMENX known quota,300000",
+        "COPY known quota,300000",
+        "MULTI/APPEND quota 0/EXEC,300001",
+        "WATCH quota/MULTI/SET quota 0/EXEC,300000",
+        "'EVAL redis.call(ARGV[1],ARGV[2],0) 0 APPEND quota',300001"
     })
     void aChangeOfAMissingKeyWaitsForASlowCatchUp(String command, int length) {
         withCluster(run -> {
             run.faults.partition(Stories.machines(run, 1), EnumSet.of(Protocol.TCP), 3 * SECOND);
             call(run, 2, "SET quota " + "1".repeat(300_000));
 
-            assertThat(call(run, 1, command)).doesNotContain("TRYAGAIN");
+            assertThat(callAll(run, command)).noneMatch(reply -> reply.contains("TRYAGAIN"));
             run.simulator.run(20 * SECOND);
             assertThat(call(run, 3, "STRLEN quota")).isEqualTo(":" + length);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"APPEND known 0,300001", "SETBIT known 0 1,300000", "SET known 0 IFEQ 1,300000"})
+    void aCommandThatWouldStoreAnOldValueAgainWaitsToo(String command, int length) {
+        withCluster(run -> {
+            run.faults.partition(Stories.machines(run, 1), EnumSet.of(Protocol.TCP), 3 * SECOND);
+            call(run, 2, "SET known " + "1".repeat(300_000));
+            call(run, 1, command);
+            run.simulator.run(20 * SECOND);
+
+            assertThat(call(run, 3, "STRLEN known")).isEqualTo(":" + length);
         });
     }
 
@@ -70,6 +92,12 @@ final class StaleChangeScenario {
 
             assertThat(call(run, 1, "DECR quota")).contains("TRYAGAIN");
             assertThat(call(run, 1, "HSET quota field 1")).contains("TRYAGAIN");
+            assertThat(call(run, 1, "COPY known quota")).contains("TRYAGAIN");
+            assertThat(call(run, 1, "EVAL return(1) 1 quota")).contains("TRYAGAIN");
+            assertThat(call(run, 1, "EVAL return(1) 9 known")).contains("ERR Number of keys");
+            List<String> replies = callAll(run, "MULTI/INCR known/APPEND quota 0/EXEC/INCRBY known 0");
+            assertThat(replies.get(3)).contains("TRYAGAIN");
+            assertThat(replies.get(4)).isEqualTo(":1");
             EntryWrite addition = EntryWrite.increment("quota".getBytes(UTF_8), -1, WriteOptions.FOREVER);
             assertThatThrownBy(() -> node(run, 1).cache().router().write(addition))
                     .isInstanceOf(UnavailableException.class);
@@ -92,6 +120,16 @@ final class StaleChangeScenario {
 
             assertThat(call(run, 1, "INCRBY quota 0")).isEqualTo(":1000");
         });
+    }
+
+    /** Sends commands that are separated by slashes to node 1, on one connection. */
+    private static List<String> callAll(Run run, String commands) {
+        List<Operation> all = Stream.of(commands.split("/", -1))
+                .map(words -> new Operation(Workload.UNCHECKED, (Object[]) words.split(" ", -1)))
+                .toList();
+        return run.clients.call(node(run, 1), all).stream()
+                .map(done -> String.valueOf(done.reply))
+                .toList();
     }
 
     private static void withCluster(Consumer<Run> steps) {
