@@ -259,7 +259,11 @@ public final class OutgoingWrites {
     public void cancel(Now now, VersionedEntry write) {
         List<Dot> dead = List.of(write.dot());
         map.mergeDead(now, dead, RemovalCause.REMOVED);
-        onOwnWrite(now, new MapChange(map.key(write.keyBytes()), null, dead, RemovalCause.REMOVED, null));
+        Key key = map.key(write.keyBytes());
+        if (write.isPlainValue()) {
+            disseminator.setCancelledKey(key, write.timestamp());
+        }
+        onOwnWrite(now, new MapChange(key, null, dead, RemovalCause.REMOVED, null));
     }
 
     /** An entry of another node has arrived, live or expired. Returns whether a removal has ended it. */

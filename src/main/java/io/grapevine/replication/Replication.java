@@ -519,7 +519,7 @@ public final class Replication {
         enforceLimits(now);
         antiEntropy.advance(now);
         gossip.flush(now);
-        fetched.advance(map);
+        fetched.advance(now, map, activePeers);
         replies.advance(now);
         if (moves.advance(now)) {
             activePeers.resumeWithheld();

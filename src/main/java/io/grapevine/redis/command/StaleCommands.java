@@ -54,6 +54,7 @@ final class StaleCommands {
     }
 
     /** Whether a command waits until the node has caught up. Throws its refusal if that takes too long. */
+    @SuppressWarnings("ByteBufferBackingArray") // Each watched key wraps a whole array.
     boolean mustCatchUp(Client client, Command command, Request request) throws CommandException {
         if (!(command.isExec() || dependsOnValues(command, request))
                 || client.isAtLeader()

@@ -153,6 +153,8 @@ public final class DeltaItems {
                         if (!map.lapsed().contains(change.entry)) {
                             return null;
                         }
+                        // A stale node may have dated its successor to just before it.
+                        change.endsBefore = 0;
                     }
                     case DEAD -> {
                         change.addDead(change.entry);

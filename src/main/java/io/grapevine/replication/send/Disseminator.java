@@ -108,11 +108,12 @@ public final class Disseminator {
         Entry found = entry == null || entry.wholeBytes() > settings.payloadBytes() || !entry.hasKey(key) ? null : entry;
         boolean isLarge = entry != null && entry.largeValue() != null;
         boolean isDirect = isDirect() || isAwaited();
+        long olderThan = endsBefore(change, key);
         int hops = ownHops();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending = new PendingChange(key, dot, kills, change.cause(), hops).find(found, isLarge);
             if (isDirect) {
-                pending.endsBefore = pending.isRemoval() ? endsBefore(key, peerState) : 0;
+                pending.endsBefore = ifKnownTo(peerState, olderThan);
                 activePeers.offerOwn(now, peerState, pending);
             } else {
                 activePeers.offer(now, peerState, pending);
@@ -128,12 +129,32 @@ public final class Disseminator {
 
     /** A client removes a key, and with it all versions from before a timestamp. */
     public void setRemovedKey(Key key, long timestamp) {
+        if (isAwaited()) {
+            setCancelledKey(key, timestamp);
+        }
+    }
+
+    /** The same for a put of another node. No reply waits here, but that of the put may still wait there. */
+    public void setCancelledKey(Key key, long timestamp) {
         endsBefore = key.hash() == removedKeyHash ? Math.max(endsBefore, timestamp) : timestamp;
         removedKeyHash = key.hash();
     }
 
-    private long endsBefore(Key key, PeerState to) {
-        return key.hash() == removedKeyHash && isAwaited() && readsKeyDeaths.test(to.origin) ? endsBefore : 0;
+    /** A put ends the older versions even if it is removed before it reaches a peer. */
+    private long endsBefore(MapChange change, Key key) {
+        Entry entry = change.entry();
+        if (entry != null) {
+            return isAwaited() && entry.isPlainValue() ? entry.timestamp() : 0;
+        }
+        return change.cause() == RemovalCause.REMOVED ? removedBefore(key) : 0;
+    }
+
+    private long removedBefore(Key key) {
+        return key.hash() == removedKeyHash ? endsBefore : 0;
+    }
+
+    private long ifKnownTo(PeerState peer, long timestamp) {
+        return timestamp != 0 && readsKeyDeaths.test(peer.origin) ? timestamp : 0;
     }
 
     /** A client removes a key. If it is missing here, peers may still show it, so the reply waits for them. */
@@ -146,7 +167,7 @@ public final class Disseminator {
             Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
             kills.addAll(removedElsewhere);
             PendingChange removal = new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, ownHops());
-            removal.endsBefore = endsBefore(key, peerState);
+            removal.endsBefore = ifKnownTo(peerState, removedBefore(key));
             if (!kills.isEmpty() || removal.endsBefore != 0 && peerState.isWaitedFor()) {
                 activePeers.offerOwn(now, peerState, removal);
             }

@@ -81,10 +81,22 @@ public final class FetchedEntries {
         }
     }
 
+    /** The peer may have found such a put dead. It then shows an older value until it gets the removal. */
+    private static boolean isRemovedPut(OrMap map, PendingChange change) {
+        return change.endsBefore != 0 && change.isAwaited() && change.entry != null
+                && map.dots().state(change.entry) == OrMap.State.DEAD && map.live(change.key) == null;
+    }
+
     /** Ends the questions that are answered, or for which nothing waits any more. */
-    public void advance(OrMap map) {
+    public void advance(Now now, OrMap map, ActivePeers peers) {
         if (asked.isEmpty()) {
             return;
+        }
+        for (FetchQuery each : asked) {
+            PeerState peer = each.isDone && isRemovedPut(map, each.change) ? peerTable.get(each.peer) : null;
+            if (peer != null) {
+                peers.offer(now, peer, each.change.part());
+            }
         }
         asked.removeIf(each -> {
             boolean isOver = each.isDone || !(each.change.isAwaited() || each.change.isLiveMessage(map));

@@ -40,7 +40,7 @@ public final class PendingChange {
     private boolean ownsKills;
     /** The dots that were dead when a client removed the key; empty if this node has written it since. */
     List<Dot> removed;
-    /** As {@code Deaths.endsBefore}. */
+    /** As {@code Deaths.endsBefore}. It is sent only if the key has no entry by then. */
     long endsBefore;
     RemovalCause cause;
     public int hops;
@@ -100,6 +100,7 @@ public final class PendingChange {
     PendingChange part() {
         PendingChange part = new PendingChange(key, entry, kills, cause, hops);
         part.told = entry;
+        part.endsBefore = endsBefore;
         part.sinceNanos = sinceNanos;
         return shareReplies(part);
     }

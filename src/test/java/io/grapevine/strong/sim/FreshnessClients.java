@@ -86,6 +86,10 @@ final class FreshnessClients {
                     case "ttl" -> Kind.TOUCH;
                     default -> padding == 0 && simulator.chance(0.3) ? Kind.DELETE : Kind.PUT;
                 };
+        write(node, key, kind, padding);
+    }
+
+    void write(NodeProcess node, String key, Kind kind, int padding) {
         Write write = judge.begin(key, kind, node, simulator.nanos());
         serve(node, isMarked -> {
             NodeDriver driver = node.driver();

@@ -7,6 +7,7 @@ import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.strong.sim.Deployment.Layout;
+import io.grapevine.strong.sim.FreshnessJudge.Kind;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.TestSize;
 import java.util.EnumSet;
@@ -51,6 +52,28 @@ final class FreshnessLaws {
             run.clients.run(5 * SECOND);
             assertThat(run.clients.marking).containsOnly(run.machine(0));
             run.recover();
+        });
+    }
+
+    /** The fresh end of the link misses both removals, and gets the second put only after that has ended. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3_000, 70_000, 300_000})
+    void aPutThatAStaleNodeRemovesAtOnceStillEndsTheOldValue(int padding) {
+        with(5, run -> {
+            run.cut(BOTH, "one link", link(run.machine(0), run.machine(1)));
+            run.clients.run(3 * SECOND);
+            NodeProcess stale = run.process(NodeClient.at(run.machine(0)).isFresh() ? 1 : 0);
+            run.deployment.cluster.network.setRoughness(0.2);
+            for (int round = 0; round < 25; round++) {
+                run.clients.write(run.process(2), "plain-0", Kind.PUT, 0);
+                run.simulator.run(60 * MILLI);
+                run.clients.write(stale, "plain-0", Kind.DELETE, 0);
+                run.simulator.run(10 * MILLI);
+                run.clients.write(run.process(3), "plain-0", Kind.PUT, padding);
+                run.simulator.run(round % 5 * MILLI / 2);
+                run.clients.write(stale, "plain-0", Kind.DELETE, 0);
+                run.simulator.run(100 * MILLI);
+            }
         });
     }
 
