@@ -66,6 +66,11 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
         return isExclusive ? Math.min(endedUntil, began() - 2) : endedUntil;
     }
 
+    /** Whether this may be such a successor of a put. */
+    public boolean isBackdatedBefore(ValueId put) {
+        return !isExclusive && beginnings.contains(put.began() - 1) && !expiredTtls.isEmpty();
+    }
+
     public boolean ends(ValueId other) {
         return other.began() <= endedUntil;
     }

@@ -86,7 +86,8 @@ final class TtlMerge {
 
     /** A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. */
     private static boolean takesTouch(ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
-        boolean isKept = id.isExclusive() && Ttl.isInherited(id.began(), own.touch()) && otherId.began() < id.began();
+        boolean isKept = id.isExclusive() && Ttl.isInherited(id.began(), own.touch()) && otherId.began() < id.began()
+                && !otherId.isBackdatedBefore(id);
         return (isKept || id.isSameValue(otherId)) && theirs.overrides(own, id);
     }
 }

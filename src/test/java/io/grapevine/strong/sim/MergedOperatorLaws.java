@@ -54,7 +54,8 @@ final class MergedOperatorLaws {
         "6100026, a hash that was backdated to before a removal let the removed counter return",
         "6100081, the same with a document",
         "6100128, the same with another counter",
-        "7000002, a renewed put took the touch of its backdated successor"
+        "7000002, a renewed put took the touch of its backdated successor",
+        "9200347, an expired put that had kept its TTL came back by the touch of its backdated successor"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
