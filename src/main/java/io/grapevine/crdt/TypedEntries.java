@@ -141,7 +141,10 @@ public final class TypedEntries {
             List<Entry> kept) {
         entries.setNow(now);
         Key usualKey = versionKey(now, key);
-        Key versionKey = kept.stream().anyMatch(entry -> entry.hasKey(usualKey)) ? freshVersionKey(key) : usualKey;
+        // A peer may still have a newer version of this run under the usual key, which would outrank this one.
+        boolean replacesUsual =
+                siblings.allOf(key).stream().anyMatch(one -> one.hasKey(usualKey) && !kept.contains(one));
+        Key versionKey = replacesUsual ? usualKey : freshVersionKey(key);
         byte[] block = versionKey.packCopy(type, encoded);
         long highest = aboveTimestamp;
         for (Entry replaced : siblings.allOf(key)) {

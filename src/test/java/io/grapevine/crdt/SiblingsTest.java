@@ -11,6 +11,7 @@ import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,23 @@ final class SiblingsTest {
 
     private List<String> values(OrMap map) {
         return map.siblings(key, now().nanos()).stream().map(entry -> new String(entry.value(), StandardCharsets.UTF_8)).sorted().toList();
+    }
+
+    @Test
+    void aRepairSurvivesAtAPeerThatStillHasAReplacedVersionOfItsNode() {
+        send(typed(map(), "old", FOREVER), one);
+        VersionedEntry old = one.siblings(key, now().nanos()).get(0).version(now());
+        OrMap repairer = map();
+        seconds++;
+        MapChange own = typed(repairer, "own", FOREVER);
+        send(own, other);
+        repairer.remove(now(), key);
+        repairer.merge(now(), old, List.of());
+
+        MapChange repair = repairer.typed().repair(now(), key, 'h', new byte[1], null, FOREVER, true, 0, List.of());
+        send(repair, other);
+
+        assertThat(other.dots().state(Objects.requireNonNull(repair.entry()).dot())).isEqualTo(OrMap.State.LIVE);
     }
 
     @Test

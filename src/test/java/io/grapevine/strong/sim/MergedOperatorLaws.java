@@ -55,6 +55,7 @@ final class MergedOperatorLaws {
         "6100081, the same with a document",
         "6100128, the same with another counter",
         "7000002, a renewed put took the touch of its backdated successor",
+        "9200143, a corrected hash lost to a replaced version that a peer had under the same key",
         "9200347, an expired put that had kept its TTL came back by the touch of its backdated successor"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
