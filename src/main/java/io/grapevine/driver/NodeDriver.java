@@ -518,6 +518,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         long stoodStillNanos = pauseDetector.pausedNanos(now.nanos());
         if (stoodStillNanos > 0) {
             epoch++;
+            staleness.onPause(now);
             counters.pauses.increment();
             counters.pausedNanos.add(stoodStillNanos);
             counters.datagramsDiscarded.add(datagrams.discardWaiting());

@@ -26,6 +26,9 @@ public final class StalenessView {
     /** The same for the changes of missing keys, which are refused from then on. */
     private static final long MAX_CATCH_UP_NANOS = 10_000_000_000L;
 
+    /** After a pause, the event loops have read what waited in the sockets within this time. */
+    private static final long BACKLOG_NANOS = 10_000_000_000L;
+
     private record State(
             Staleness staleness, Staleness reported, long untilNanos, boolean expectsLease, boolean releasesClients) {}
 
@@ -42,6 +45,7 @@ public final class StalenessView {
     private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
     private volatile long requestNanos = Deadlines.NEVER;
     private volatile boolean isFarBehind;
+    private volatile long backlogUntilNanos = Deadlines.NEVER;
     private long notedRequestNanos = Deadlines.NEVER;
     private long catchingUpSinceNanos = Deadlines.NEVER;
 
@@ -54,6 +58,10 @@ public final class StalenessView {
     /** Until this is called, the view says "fresh". */
     void enable() {
         isEnabled = true;
+    }
+
+    void onPause(Now now) {
+        backlogUntilNanos = now.nanos() + BACKLOG_NANOS;
     }
 
     /** Tells the node of its clients. Called under the node's lock, before its output is polled. */
@@ -155,6 +163,12 @@ public final class StalenessView {
     /** Whether a node that is catching up has taken too long for a change to {@link NodeDriver#whenCaughtUp wait}. */
     public boolean isFarBehind() {
         return isFarBehind;
+    }
+
+    /** Whether a request may have waited in its socket while the process was paused. */
+    public boolean followsPause(long nanos) {
+        long untilNanos = backlogUntilNanos;
+        return untilNanos != Deadlines.NEVER && nanos - untilNanos < 0;
     }
 
     /** @param nanos the current time on the node's clock */

@@ -272,6 +272,27 @@ final class StaleNodeTest {
         soon().until(() -> call("GET /v1/entries/a", "").endsWith("\r\n\r\nv"));
     }
 
+    @Test
+    void aRefusingNodeDropsAnAbandonedWriteThatItReadsAfterAPause() throws Exception {
+        start(1, config -> config.http().put("whenStale", "refuse"));
+        freeze(0);
+        long frozenNanos = System.nanoTime();
+        soon().until(() -> System.nanoTime() - frozenNanos > 2 * Node.PAUSE_NANOS);
+        thaw.complete(true);
+        node(0).driver().awaitStaleness();
+
+        // On a busy machine, the end of the connection can arrive too long after its request.
+        soon().until(() -> {
+            node(0).cache().remove("session");
+            try (Connection abandoned = new Connection()) {
+                abandoned.send("PUT /v1/entries/session", "ada").socket.shutdownOutput();
+                return abandoned.response().contains("closed its connection");
+            }
+        });
+        assertThat(node(0).cache().get("session")).isNull();
+        soon().until(() -> http(0).put("session", "ada") == 201);
+    }
+
     /** On a busy machine, the node may have been stale before the write arrived. */
     private void assertTellsWhetherItWrote(String response, String key) {
         assertThat(response)

@@ -132,6 +132,11 @@ public final class Cluster {
         driver.whenSettled(action);
     }
 
+    /** Whether a request may have waited in its socket while the process was paused. Needs no lock. */
+    public boolean followsPause(long nanos) {
+        return driver.staleness().followsPause(nanos);
+    }
+
     /** A readiness probe has failed, which may have asked for more than {@link #readiness}. */
     public void onProbeFailed() {
         probeFailedNanos = driver.nanos();

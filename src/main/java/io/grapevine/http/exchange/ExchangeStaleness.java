@@ -8,12 +8,14 @@ import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.KeyPath;
 import io.grapevine.node.Staleness;
 import io.netty.channel.socket.DuplexChannel;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ public final class ExchangeStaleness {
     /** The detail of the 504 that replaces a marked response to a write. */
     public static final String UNCONFIRMED_WRITE = "the request has run on this node and is not undone, but other"
             + " nodes may not show its result yet (http.whenStale is refuse)";
+
+    private static final String ABANDONED =
+            "the client closed its connection while this node was paused or catching up";
 
     private static final byte[] MEMBERS_KEY = "members".getBytes(StandardCharsets.US_ASCII);
 
@@ -59,27 +64,47 @@ public final class ExchangeStaleness {
         }
         // The owner of the key costs a lookup, and does not matter to a fresh node.
         if (cluster.isSettling(exchange.begunNanos()) && !namesNoMergedKey()) {
-            awaitLease(() -> {
-                if (refuses() && isWrite() && hasClientHungUp()) {
-                    refuse("the client closed its connection while this node was catching up");
-                } else {
-                    begin(handler);
-                }
-            });
+            awaitLease(() -> beginLate(handler));
+        } else if (refuses() && cluster.followsPause(exchange.begunNanos())) {
+            beginLate(handler);
         } else {
             begin(handler);
         }
     }
 
-    /** After a pause, such a write has probably timed out and was repeated elsewhere. It could undo later writes. */
+    /** A write that has timed out was probably repeated elsewhere, and could undo its client's later writes. */
+    private void beginLate(Step handler) throws BadRequestException {
+        if (!refuses() || !isWrite()) {
+            begin(handler);
+            return;
+        }
+        await(this::afterNextPoll, () -> {
+            if (hasClientHungUp()) {
+                refuse(ABANDONED);
+            } else {
+                begin(handler);
+            }
+        });
+    }
+
+    /** The end of the connection may be right behind the request. A busy loop runs one timer before it polls again. */
+    private void afterNextPoll(Runnable action) {
+        Vertx vertx = exchange.loop().vertx();
+        vertx.setTimer(1, first -> vertx.setTimer(1, second -> action.run()));
+    }
+
     private boolean hasClientHungUp() {
         return exchange.channel() instanceof DuplexChannel socket && socket.isInputShutdown();
     }
 
     /** Runs a step when the node has the lease that it expects, or has waited long enough. */
     public void awaitLease(Step step) {
+        await(cluster::whenSettled, step);
+    }
+
+    private void await(Consumer<Runnable> event, Step step) {
         exchange.pauseRequest();
-        cluster.whenSettled(unlessClosed(() -> {
+        event.accept(unlessClosed(() -> {
             exchange.runAgain(step);
             exchange.resumeRequest();
         }));
@@ -148,6 +173,8 @@ public final class ExchangeStaleness {
             before = cluster.staleness(exchange.begunNanos());
             if (refuses() && before.isStale()) {
                 refuse(before.reason());
+            } else if (refuses() && hasClientHungUp()) {
+                refuse(ABANDONED);
             } else {
                 write.run();
             }

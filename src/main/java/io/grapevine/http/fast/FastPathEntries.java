@@ -112,7 +112,8 @@ public final class FastPathEntries {
             return null;
         }
         Staleness staleness = cluster.staleness(nanos);
-        return staleness.isStale() && loop.settings().refusesWhenStale() ? null : staleness;
+        boolean mayRefuse = loop.settings().refusesWhenStale() && (staleness.isStale() || cluster.followsPause(nanos));
+        return mayRefuse ? null : staleness;
     }
 
     private boolean answerGet(byte[] key, boolean keepAlive) {
