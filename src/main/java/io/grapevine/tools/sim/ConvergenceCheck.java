@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +58,7 @@ final class ConvergenceCheck {
 
     /** Whether all replicas have the same entries, without the expired ones that they still keep. */
     boolean allShowTheSame() {
-        return cluster.running().stream().map(this::entries).distinct().count() <= 1;
+        return cluster.running().stream().map(run -> entries(run, Entry::isLive)).distinct().count() <= 1;
     }
 
     /** The live dots of all replicas together. Those of expired entries count until the entries are freed. */
@@ -110,7 +111,7 @@ final class ConvergenceCheck {
         SortedMap<String, String> expected = new TreeMap<>();
         @Nullable ProcessRun first = null;
         for (ProcessRun run : cluster.running()) {
-            SortedMap<String, String> entries = entries(run);
+            SortedMap<String, String> entries = entries(run, entry -> true);
             if (first == null) {
                 first = run;
                 expected = entries;
@@ -122,12 +123,13 @@ final class ConvergenceCheck {
         }
     }
 
-    private SortedMap<String, String> entries(ProcessRun run) {
+    private SortedMap<String, String> entries(ProcessRun run, Predicate<Entry> isIncluded) {
         List<Entry> live = new ArrayList<>();
         DotScan cursor = run.node.map().scans().byDot();
         while (cursor.next(10_000, live::add)) {
             // the next slice
         }
+        live.removeIf(isIncluded.negate());
         SortedMap<String, String> entries = new TreeMap<>();
         for (Entry entry : live) {
             entries.put(new String(entry.keyBytes(), StandardCharsets.UTF_8),
