@@ -131,6 +131,7 @@ monitoring:
   labels: {}
 
 # The Service for clients. With NodePort or LoadBalancer, the NetworkPolicy admits Redis clients from everywhere.
+# Sentinel mode does not work from outside of Kubernetes.
 service:
   type: ClusterIP
   annotations: {}
