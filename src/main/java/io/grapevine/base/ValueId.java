@@ -66,7 +66,7 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
         return isExclusive ? Math.min(endedUntil, began() - 2) : endedUntil;
     }
 
-    /** Whether this may be such a successor of a put. */
+    /** Whether a stale node may have created this value after the put had expired there. */
     public boolean isBackdatedBefore(ValueId put) {
         return !isExclusive && beginnings.contains(put.began() - 1) && !expiredTtls.isEmpty();
     }

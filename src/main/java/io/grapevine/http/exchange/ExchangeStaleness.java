@@ -87,7 +87,7 @@ public final class ExchangeStaleness {
         });
     }
 
-    /** The end of the connection may be right behind the request. A busy loop runs one timer before it polls again. */
+    /** Lets the event loop read a FIN that follows the request. A single timer can fire before the next poll. */
     private void afterNextPoll(Runnable action) {
         Vertx vertx = exchange.loop().vertx();
         vertx.setTimer(1, first -> vertx.setTimer(1, second -> action.run()));

@@ -153,7 +153,7 @@ public final class DeltaItems {
                         if (!map.lapsed().contains(change.entry)) {
                             return null;
                         }
-                        // A stale node may have dated its successor to just before it.
+                        // This must not end a later value that a stale node has backdated.
                         change.endsBefore = 0;
                     }
                     case DEAD -> {

@@ -134,7 +134,7 @@ public final class Disseminator {
         }
     }
 
-    /** The same for a put of another node. No reply waits here, but that of the put may still wait there. */
+    /** As {@link #setRemovedKey}, when this node cancels a put whose writer may not have replied yet. */
     public void setCancelledKey(Key key, long timestamp) {
         endsBefore = key.hash() == removedKeyHash ? Math.max(endsBefore, timestamp) : timestamp;
         removedKeyHash = key.hash();

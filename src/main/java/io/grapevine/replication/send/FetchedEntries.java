@@ -81,7 +81,7 @@ public final class FetchedEntries {
         }
     }
 
-    /** The peer may have found such a put dead. It then shows an older value until it gets the removal. */
+    /** If a put is removed before the peer has fetched it, the peer needs the removal to end its older value. */
     private static boolean isRemovedPut(OrMap map, PendingChange change) {
         return change.endsBefore != 0 && change.isAwaited() && change.entry != null
                 && map.dots().state(change.entry) == OrMap.State.DEAD && map.live(change.key) == null;
