@@ -142,6 +142,11 @@ public final class Cluster {
         probeFailedNanos = driver.nanos();
     }
 
+    /** A readiness probe has passed on a fresh node, so the failed ones of its start or last fault no longer count. */
+    public void onProbePassed() {
+        probeFailedNanos = driver.nanos() - PROBE_PERIOD_NANOS;
+    }
+
     /** Whether a load balancer has reason to send new clients to the other nodes. */
     public boolean isOutOfService() {
         return releasesClients() && (driver.nanos() - probeFailedNanos < PROBE_PERIOD_NANOS || !readiness().ready());

@@ -103,6 +103,9 @@ public final class AdminRoutes {
         }
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store");
         if (readiness.ready() && failure == null) {
+            if (!staleness.isStale()) {
+                cluster.onProbePassed();
+            }
             exchange.answer(200, MediaType.JSON,
                     "{\"status\":\"ready\",\"reason\":\"" + escaped(readiness.reason()) + "\"}");
         } else {
