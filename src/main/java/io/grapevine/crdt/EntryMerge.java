@@ -73,6 +73,16 @@ final class EntryMerge {
         return merge;
     }
 
+    /** See {@link OrMap#wouldLose}. */
+    boolean wouldLose(VersionedEntry version, List<Dot> kills) {
+        if (!version.kind().isOfClients() || origins.state(version.dot()) != State.UNKNOWN) {
+            return false;
+        }
+        List<Entry> concurrent =
+                keys.findAll(version.keyHash(hash), entry -> entry.hasShownKeyOf(version) && !contains(kills, entry));
+        return !concurrent.isEmpty() && values.winnerOver(decoded(version), concurrent) != null;
+    }
+
     /** Decides by the state of the entry's dot. */
     private Merge mergeEntry(Now now, VersionedEntry arrived, List<Dot> kills) {
         Dot dot = arrived.dot();

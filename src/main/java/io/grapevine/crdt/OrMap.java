@@ -303,6 +303,11 @@ public final class OrMap implements KeyFactory {
         return merging.merge(now, version, kills);
     }
 
+    /** Whether a new entry would lose to a concurrent value of its key if it were {@linkplain #merge merged} now. */
+    public boolean wouldLose(VersionedEntry version, List<Dot> kills) {
+        return merging.wouldLose(version, kills);
+    }
+
     /** Marks dots dead that are dead on another replica. Returns how many were not dead before. */
     public int mergeDead(Now now, List<Dot> dots, RemovalCause cause) {
         entries.setNow(now);

@@ -209,6 +209,7 @@ public final class Replication {
         streamServer = new StreamServer(map, wire, pullServer);
 
         requiredExchanges = new RequiredExchanges(settings, map);
+        deltaReceiver.setStarting(requiredExchanges::isStarting);
         CatchUp catchUp = new CatchUp(map, regions);
         readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp);
         resync = new Resync(settings, regions);
@@ -518,6 +519,9 @@ public final class Replication {
     void runPending(Now now) {
         enforceLimits(now);
         antiEntropy.advance(now);
+        if (deltaReceiver.hasDeferredConflicts() && readiness.hasStarted(now)) {
+            deltaReceiver.decideConflicts(now);
+        }
         gossip.flush(now);
         fetched.advance(now, map, activePeers);
         replies.advance(now);

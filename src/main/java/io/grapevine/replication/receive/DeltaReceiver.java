@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,7 @@ public final class DeltaReceiver {
     private final ReplacedLargeEntries replacedLarge;
     private final EarlyEdits earlyEdits = new EarlyEdits();
     private final PartialEntries partial = new PartialEntries();
+    private final DeferredConflicts conflicts = new DeferredConflicts();
     /** Touches of entries that are not here yet, by the dot. The node that answers the request for an entry may not have heard of its last touch. */
     private final Map<Dot, EarlyTouch> earlyTouches = new LruMap<>(MAX_EARLY_TOUCHES);
     private final RecentDots recentDots;
@@ -67,6 +69,7 @@ public final class DeltaReceiver {
     private final Disseminator disseminator;
     private final ReplicationOutput wire;
     private BiConsumer<Now, VersionedEntry> beforeMerge = (now, arriving) -> {};
+    private BooleanSupplier isStarting = () -> false;
     /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
     @SuppressWarnings("unused")
     private long prefetched;
@@ -85,6 +88,22 @@ public final class DeltaReceiver {
         this.entryFetcher = entryFetcher;
         this.disseminator = disseminator;
         this.wire = wire;
+    }
+
+    /** Sets what tells whether this node has to {@linkplain DeferredConflicts defer conflicts}. */
+    public void setStarting(BooleanSupplier starting) {
+        isStarting = starting;
+    }
+
+    public boolean hasDeferredConflicts() {
+        return !conflicts.isEmpty();
+    }
+
+    /** To be called when this node is no longer starting. */
+    public void decideConflicts(Now now) {
+        for (DeferredConflicts.Arrival arrival : conflicts.takeAll()) {
+            onItem(now, arrival.from(), new Write(arrival.at(now), arrival.kills(), arrival.hops()));
+        }
     }
 
     public void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
@@ -319,6 +338,10 @@ public final class DeltaReceiver {
     /** @param known the dots that the entry has replaced, as far as the peer knew */
     public void mergeEntry(Now now, Address from, VersionedEntry version, List<Dot> known, int hops) {
         List<Dot> kills = entryFetcher.onArrived(version.dot(), partial.onArrived(version.dot(), known));
+        if (isStarting.getAsBoolean() && conflicts.hasRoom() && map.wouldLose(version, kills)) {
+            conflicts.add(new DeferredConflicts.Arrival(from, version, kills, hops, now.nanos()));
+            return;
+        }
         replaced.onArrival(map, version, kills);
         Entry dying = hops == Disseminator.HAND_ON ? shown(kills) : null;
         // Who has sent it may not be a member yet, whose clock this node would follow.

@@ -112,6 +112,14 @@ public final class Readiness {
         return requiredExchanges.isStarting();
     }
 
+    /** The opposite of {@link #isStarting}, after a new look at the exchanges. */
+    public boolean hasStarted(Now now) {
+        if (connected) {
+            requiredExchanges.judge(now, peerTable.all(), seedsAnswered, alone);
+        }
+        return !isStarting();
+    }
+
     /** Whether this node has started or connected lately, and probably lacks entries that others hold. */
     public boolean isLoading(Now now) {
         return unreadyReason(now) != null && connected && requiredExchanges.isLoading(now, peerTable.all());

@@ -56,7 +56,8 @@ final class MergedOperatorLaws {
         "6100128, the same with another counter",
         "7000002, a renewed put took the touch of its backdated successor",
         "9200143, a corrected hash lost to a replaced version that a peer had under the same key",
-        "9200347, an expired put that had kept its TTL came back by the touch of its backdated successor"
+        "9200347, an expired put that had kept its TTL came back by the touch of its backdated successor",
+        "10200294, a set from an old snapshot outranked a list before the node learned that the set had expired"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
