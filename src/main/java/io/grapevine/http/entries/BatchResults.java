@@ -1,5 +1,6 @@
 package io.grapevine.http.entries;
 
+import com.google.common.primitives.Bytes;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.WriteOptions;
@@ -7,6 +8,7 @@ import io.grapevine.cache.keys.KeyText;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.syntax.Decimal;
 import io.grapevine.http.syntax.Etags;
+import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.ResponseBody;
 import io.grapevine.http.syntax.Ttls;
@@ -25,7 +27,8 @@ final class BatchResults {
     private static final byte[] KEY = utf8("{\"key\":");
     private static final byte[] STATUS = utf8(",\"status\":");
     private static final byte[] SIZE = utf8(",\"size\":");
-    private static final byte[] CONTENT_TYPE = utf8(",\"contentType\":");
+    private static final byte[] CONTENT_TYPE = utf8(",\"contentType\":\"");
+    private static final byte[] QUOTE = utf8("\"");
     private static final byte[] TTL = utf8(",\"ttl\":");
     private static final byte[] NULL = utf8("null");
     private static final byte[] ETAG = utf8(",\"etag\":\"\\");
@@ -44,6 +47,11 @@ final class BatchResults {
     private final byte[] digits = new byte[Math.max(Etags.MAX_BYTES, Math.max(Ttls.MAX_BYTES, Decimal.MAX_DIGITS))];
     /** Reused for each value. */
     private byte[] value = {};
+
+    /** The last content type and its JSON field, because most batches have only one. */
+    private @Nullable String contentType;
+
+    private byte[] contentTypeField = {};
 
     /** @param isVersioned whether the entry has an ETag and a TTL, which those of a source lack */
     private record Result(
@@ -132,11 +140,18 @@ final class BatchResults {
             addTtl(entry.ttlNanos());
         }
         if (result.status == 200) {
-            out.write(CONTENT_TYPE);
-            addString(entry.contentType());
+            addContentType(entry.contentType());
             addField("type", KeyPageJson.nameOf(entry.type()));
             addValue(entry);
         }
+    }
+
+    private void addContentType(String type) {
+        if (!type.equals(contentType)) {
+            contentType = type;
+            contentTypeField = Bytes.concat(CONTENT_TYPE, JsonText.escaped(type), QUOTE);
+        }
+        out.write(contentTypeField);
     }
 
     private void addEtag(CacheEntry entry) {

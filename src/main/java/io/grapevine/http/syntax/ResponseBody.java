@@ -105,6 +105,11 @@ public final class ResponseBody extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int from, int count) {
+        if (count <= chunk.length - end) {
+            System.arraycopy(bytes, from, chunk, end, count);
+            end += count;
+            return;
+        }
         for (int done = 0; done < count; ) {
             if (end == chunk.length) {
                 nextChunk();
