@@ -305,18 +305,13 @@ final class HttpPeersCommand extends Comparison {
     }
 
     private void warmUp(List<Load> loads, double maxSeconds) throws IOException {
-        for (HttpCopies side : sides) {
-            List<SideLoad> own = loads.stream()
-                    .flatMap(load -> load.requests.stream())
-                    .filter(each -> each.entries.copies() == side)
-                    .toList();
-            if (!own.isEmpty()) {
-                WarmUp warmUp =
-                        WarmUp.of(side, own.stream().map(SideLoad::script).toList(), maxSeconds);
-                warmUps.merge(side.name(), warmUp, WarmUp::plus);
-                own.forEach(each -> each.entries.awaitLastWrite());
-            }
-        }
+        List<SideLoad> all =
+                loads.stream().flatMap(load -> load.requests.stream()).toList();
+        Map<HttpCopies, List<CheckedLoad.Script>> bySide = new LinkedHashMap<>();
+        all.forEach(each -> bySide.computeIfAbsent(each.entries.copies(), any -> new ArrayList<>())
+                .add(each.script));
+        WarmUp.inTurns(bySide, maxSeconds).forEach((side, warmUp) -> warmUps.merge(side.name(), warmUp, WarmUp::plus));
+        all.forEach(each -> each.entries.awaitLastWrite());
     }
 
     /** In each round, puts each load on one side after the other. */
@@ -377,7 +372,8 @@ final class HttpPeersCommand extends Comparison {
         Series ours = rates.get(GrapevineCopies.NAME);
         if (ours != null && rates.size() > 1) {
             String row = load.name + ": Grapevine's divided by theirs";
-            rates.forEach((side, theirs) -> table.add(row, side, ours.median() / theirs.median()));
+            rates.forEach(
+                    (side, theirs) -> table.add(row, side, ours.over(theirs).median()));
         }
         addRow(load.name + ": CPU µs per request", load, turn -> turn.cpuNanos / 1e3 / turn.result.requestCount());
     }
