@@ -73,14 +73,23 @@ final class EntryMerge {
         return merge;
     }
 
-    /** See {@link OrMap#wouldLose}. */
-    boolean wouldLose(VersionedEntry version, List<Dot> kills) {
+    /** See {@link OrMap#isConflict}. */
+    boolean isConflict(VersionedEntry version, List<Dot> kills) {
         if (!version.kind().isOfClients() || origins.state(version.dot()) != State.UNKNOWN) {
             return false;
         }
-        List<Entry> concurrent =
-                keys.findAll(version.keyHash(hash), entry -> entry.hasShownKeyOf(version) && !contains(kills, entry));
-        return !concurrent.isEmpty() && values.winnerOver(decoded(version), concurrent) != null;
+        List<Entry> present = keys.findAll(version.keyHash(hash), entry -> entry.hasShownKeyOf(version));
+        if (present.isEmpty()) {
+            return false;
+        }
+        VersionedEntry read = decoded(version);
+        return present.stream().noneMatch(entry -> contains(kills, entry) || supersedes(read, entry));
+    }
+
+    private boolean supersedes(VersionedEntry version, Entry entry) {
+        return entry.hasKeyOf(version)
+                ? !entry.outranks(version)
+                : values.compare(version, entry) > 0 || values.contains(version, entry);
     }
 
     /** Decides by the state of the entry's dot. */

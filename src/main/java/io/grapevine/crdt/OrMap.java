@@ -303,9 +303,9 @@ public final class OrMap implements KeyFactory {
         return merging.merge(now, version, kills);
     }
 
-    /** Whether a new entry would lose to a concurrent value of its key if it were {@linkplain #merge merged} now. */
-    public boolean wouldLose(VersionedEntry version, List<Dot> kills) {
-        return merging.wouldLose(version, kills);
+    /** Whether a new entry finds entries under its key, and replaces none: it would lose to them, or join them. */
+    public boolean isConflict(VersionedEntry version, List<Dot> kills) {
+        return merging.isConflict(version, kills);
     }
 
     /** Marks dots dead that are dead on another replica. Returns how many were not dead before. */

@@ -526,6 +526,7 @@ public final class Node {
         Separation separation = membership.separation(now);
         replication.readiness().onSeeds(resolved && membership.seedsAnswered(), resolved && membership.seedsAreOnlySelf(),
                 separation == null ? lifecycle.lacksQuorum(now, unresolvedSeedCount) : EventMessages.apart(separation));
+        replication.decideDeferredConflicts(now);
         boolean ready = lifecycle.entryReadiness(now).ready();
         if (ready) {
             lifecycle.coldStart().onEntries();

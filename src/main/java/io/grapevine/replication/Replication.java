@@ -209,7 +209,6 @@ public final class Replication {
         streamServer = new StreamServer(map, wire, pullServer);
 
         requiredExchanges = new RequiredExchanges(settings, map);
-        deltaReceiver.setStarting(requiredExchanges::isStarting);
         CatchUp catchUp = new CatchUp(map, regions);
         readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp);
         resync = new Resync(settings, regions);
@@ -286,7 +285,17 @@ public final class Replication {
     /** The node begins to look for other members. */
     public void start(Now now) {
         requiredExchanges.requireExchange(now, true, "starting: waiting to sync with the other nodes");
+        if (map.counts().entries() > 0) {
+            deltaReceiver.deferConflicts();
+        }
         nextTickNanos = now.nanos();
+    }
+
+    /** Merges the entries that have waited for the end of the start. To be called before the node can turn ready. */
+    public void decideDeferredConflicts(Now now) {
+        if (deltaReceiver.defersConflicts() && readiness.hasStarted(now)) {
+            deltaReceiver.decideConflicts(now);
+        }
     }
 
     // ---- inputs: other nodes
@@ -519,9 +528,6 @@ public final class Replication {
     void runPending(Now now) {
         enforceLimits(now);
         antiEntropy.advance(now);
-        if (deltaReceiver.hasDeferredConflicts() && readiness.hasStarted(now)) {
-            deltaReceiver.decideConflicts(now);
-        }
         gossip.flush(now);
         fetched.advance(now, map, activePeers);
         replies.advance(now);

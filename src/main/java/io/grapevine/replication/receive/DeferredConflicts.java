@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the arriving entries that would lose a conflict on a starting node. A loser ends on all nodes, but the winner
- * may come from an old snapshot and have expired since. The node knows that when it has compared itself with its peers.
+ * Holds the arriving entries that conflict with those of a starting node. Deciding a conflict can end the arriving
+ * entry, renew it, or rewrite the local one, and none of that can be undone. But an entry from a snapshot may have ended
+ * or expired since, which the node knows only when it has compared itself with its peers.
  */
 final class DeferredConflicts {
 
@@ -29,10 +30,6 @@ final class DeferredConflicts {
 
     private List<Arrival> arrivals = new ArrayList<>();
     private long bytes;
-
-    boolean isEmpty() {
-        return arrivals.isEmpty();
-    }
 
     boolean hasRoom() {
         return bytes < MAX_BYTES;

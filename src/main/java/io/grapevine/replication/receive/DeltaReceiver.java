@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +68,7 @@ public final class DeltaReceiver {
     private final Disseminator disseminator;
     private final ReplicationOutput wire;
     private BiConsumer<Now, VersionedEntry> beforeMerge = (now, arriving) -> {};
-    private BooleanSupplier isStarting = () -> false;
+    private boolean defersConflicts;
     /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
     @SuppressWarnings("unused")
     private long prefetched;
@@ -90,17 +89,18 @@ public final class DeltaReceiver {
         this.wire = wire;
     }
 
-    /** Sets what tells whether this node has to {@linkplain DeferredConflicts defer conflicts}. */
-    public void setStarting(BooleanSupplier starting) {
-        isStarting = starting;
+    /** Holds {@linkplain DeferredConflicts conflicts} back until {@link #decideConflicts}. */
+    public void deferConflicts() {
+        defersConflicts = true;
     }
 
-    public boolean hasDeferredConflicts() {
-        return !conflicts.isEmpty();
+    public boolean defersConflicts() {
+        return defersConflicts;
     }
 
     /** To be called when this node is no longer starting. */
     public void decideConflicts(Now now) {
+        defersConflicts = false;
         for (DeferredConflicts.Arrival arrival : conflicts.takeAll()) {
             onItem(now, arrival.from(), new Write(arrival.at(now), arrival.kills(), arrival.hops()));
         }
@@ -338,7 +338,7 @@ public final class DeltaReceiver {
     /** @param known the dots that the entry has replaced, as far as the peer knew */
     public void mergeEntry(Now now, Address from, VersionedEntry version, List<Dot> known, int hops) {
         List<Dot> kills = entryFetcher.onArrived(version.dot(), partial.onArrived(version.dot(), known));
-        if (isStarting.getAsBoolean() && conflicts.hasRoom() && map.wouldLose(version, kills)) {
+        if (defersConflicts && conflicts.hasRoom() && map.isConflict(version, kills)) {
             conflicts.add(new DeferredConflicts.Arrival(from, version, kills, hops, now.nanos()));
             return;
         }

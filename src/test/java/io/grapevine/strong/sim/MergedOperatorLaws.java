@@ -57,7 +57,9 @@ final class MergedOperatorLaws {
         "7000002, a renewed put took the touch of its backdated successor",
         "9200143, a corrected hash lost to a replaced version that a peer had under the same key",
         "9200347, an expired put that had kept its TTL came back by the touch of its backdated successor",
-        "10200294, a set from an old snapshot outranked a list before the node learned that the set had expired"
+        "10200294, a set from an old snapshot outranked a list before the node learned that the set had expired",
+        "11200188, a starting node corrected a hash from its snapshot, which then escaped a shorter TTL",
+        "11200520, a replaced hash from a snapshot renewed an expired version"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
