@@ -210,7 +210,7 @@ public final class Replication {
 
         requiredExchanges = new RequiredExchanges(settings, map);
         CatchUp catchUp = new CatchUp(map, regions);
-        readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp);
+        readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp, deltaReceiver::hasDeferredConflicts);
         resync = new Resync(settings, regions);
         contact = new PeerContact(peerTable, regions, replies);
         WorkBudget budget = new WorkBudget();
@@ -291,7 +291,7 @@ public final class Replication {
         nextTickNanos = now.nanos();
     }
 
-    /** Merges the entries that have waited for the end of the start. To be called before the node can turn ready. */
+    /** Merges the entries that have waited for the end of the start. The node is not ready before that. */
     public void decideDeferredConflicts(Now now) {
         if (deltaReceiver.defersConflicts() && readiness.hasStarted(now)) {
             deltaReceiver.decideConflicts(now);

@@ -31,6 +31,10 @@ final class DeferredConflicts {
     private List<Arrival> arrivals = new ArrayList<>();
     private long bytes;
 
+    boolean isEmpty() {
+        return arrivals.isEmpty();
+    }
+
     boolean hasRoom() {
         return bytes < MAX_BYTES;
     }

@@ -94,6 +94,10 @@ public final class DeltaReceiver {
         defersConflicts = true;
     }
 
+    public boolean hasDeferredConflicts() {
+        return !conflicts.isEmpty();
+    }
+
     public boolean defersConflicts() {
         return defersConflicts;
     }

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.replication.eviction.Evictor;
 import io.grapevine.replication.send.PeerState;
 import io.grapevine.replication.send.PeerTable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,16 +17,23 @@ public final class Readiness {
     private final Evictor evictor;
     private final RequiredExchanges requiredExchanges;
     private final CatchUp catchUp;
+    private final BooleanSupplier hasDeferredConflicts;
 
     private boolean connected;
     private boolean seedsAnswered;
     private boolean alone;
 
-    public Readiness(PeerTable peerTable, Evictor evictor, RequiredExchanges requiredExchanges, CatchUp catchUp) {
+    public Readiness(
+            PeerTable peerTable,
+            Evictor evictor,
+            RequiredExchanges requiredExchanges,
+            CatchUp catchUp,
+            BooleanSupplier hasDeferredConflicts) {
         this.peerTable = peerTable;
         this.evictor = evictor;
         this.requiredExchanges = requiredExchanges;
         this.catchUp = catchUp;
+        this.hasDeferredConflicts = hasDeferredConflicts;
     }
 
     // ---- inputs
@@ -82,7 +90,7 @@ public final class Readiness {
 
     /** False while this node lacks entries because it is starting or full. */
     public boolean isLoaded() {
-        return !isStarting() && !isFull();
+        return !isStarting() && !isFull() && !hasDeferredConflicts.getAsBoolean();
     }
 
     public boolean isReady() {
@@ -98,7 +106,10 @@ public final class Readiness {
             return "full: cache.maxBytes would have to be at least " + evictor.neededBytes();
         }
         requiredExchanges.judge(now, peerTable.all(), seedsAnswered, alone);
-        return requiredExchanges.isNeeded() ? requiredExchanges.why() : catchUp.isNeeded() ? catchUp.reason() : null;
+        if (requiredExchanges.isNeeded() || hasDeferredConflicts.getAsBoolean()) {
+            return requiredExchanges.why();
+        }
+        return catchUp.isNeeded() ? catchUp.reason() : null;
     }
 
     /** What a ready node gives as its reason: {@code ready}, or that it is ready although it is behind. */
