@@ -105,11 +105,11 @@ public final class Readiness {
         if (evictor.isFull()) {
             return "full: cache.maxBytes would have to be at least " + evictor.neededBytes();
         }
-        requiredExchanges.judge(now, peerTable.all(), seedsAnswered, alone);
-        if (requiredExchanges.isNeeded() || hasDeferredConflicts.getAsBoolean()) {
+        if (hasDeferredConflicts.getAsBoolean()) {
             return requiredExchanges.why();
         }
-        return catchUp.isNeeded() ? catchUp.reason() : null;
+        requiredExchanges.judge(now, peerTable.all(), seedsAnswered, alone);
+        return requiredExchanges.isNeeded() ? requiredExchanges.why() : catchUp.isNeeded() ? catchUp.reason() : null;
     }
 
     /** What a ready node gives as its reason: {@code ready}, or that it is ready although it is behind. */
