@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Put extends WrittenEntry implements BatchedWrite {
 
+    private static final byte[] RELEASED = {};
+
     /** The key's address, or what {@link ByteKeyCache#pack} has returned if {@link #value} is null. */
     private byte[] key;
     private byte @Nullable [] value;
@@ -65,6 +67,14 @@ public abstract class Put extends WrittenEntry implements BatchedWrite {
     @Override
     public final void execute(WriteBatch by) {
         by.put(this);
+        if (value != null && isDone() && !keepsValue()) {
+            value = RELEASED;
+        }
+    }
+
+    /** Whether {@link #value} is still needed when the put is done. */
+    protected boolean keepsValue() {
+        return true;
     }
 
     /** The precondition did not hold. */

@@ -38,6 +38,12 @@ final class PendingSet extends Put implements PendingWrite {
         reply.okOrNone(isDone());
     }
 
+    /** The values of a large {@code MSET} would be on the heap three times: in the command, here, and as entries. */
+    @Override
+    protected boolean keepsValue() {
+        return false;
+    }
+
     /** Lets the client take note of the write. */
     void tell(Client client) {
         client.connection().onWrite();
