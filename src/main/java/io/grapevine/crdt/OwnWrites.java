@@ -9,6 +9,7 @@ import io.grapevine.store.block.Key;
 import io.grapevine.store.block.PlainBlock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class OwnWrites {
     /** What the last write has done that has ended one entry at most. Most do, and an object for each of them would keep the garbage collector busy. */
     private final MapChange latest = new MapChange();
     private @Nullable WriteObserver observer;
+    private Predicate<Now> backdatesValues = now -> false;
 
     OwnWrites(KeyedHash hash, HybridClock clock, OwnOrigin own, EntryStore entries, Siblings siblings,
             MapCounts counts) {
@@ -44,6 +46,10 @@ final class OwnWrites {
 
     void setObserver(@Nullable WriteObserver to) {
         observer = to;
+    }
+
+    void setBackdatesValues(Predicate<Now> backdates) {
+        backdatesValues = backdates;
     }
 
     /** Why clients may not write now; null if they may. */
@@ -108,6 +114,11 @@ final class OwnWrites {
         EntryKind kind = EntryBlock.kind(block);
         boolean mayKeepTtl = kind == EntryKind.TYPED || deadlineNanos != VersionedEntry.FOREVER && (kind == EntryKind.PLAIN || kind == EntryKind.ESCAPED);
         long touch = mayKeepTtl || keepsNoTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, keepsNoTtl) : 0;
+        boolean hasUndatedTtl = kind == EntryKind.TYPED && touch == 0 && deadlineNanos == VersionedEntry.FOREVER;
+        if (hasUndatedTtl && complete && showsNothing(old, others) && backdatesValues.test(now)) {
+            // The lack of a TTL would date from the beginning, and lose to touches from before the value was created.
+            touch = clock.firstTtl(rank == 0 ? clock.last() : rank);
+        }
         long next = clock.tick(now);
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
@@ -115,6 +126,10 @@ final class OwnWrites {
             kills = entries.endExpired(now, key, kills);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
+    }
+
+    private static boolean showsNothing(@Nullable Entry old, List<Entry> others) {
+        return (old == null || old.isEmptied()) && (others.isEmpty() || others.stream().allMatch(Entry::isEmptied));
     }
 
     MapChange rewrite(Now now, Entry copy, byte[] block) {

@@ -11,6 +11,7 @@ import io.grapevine.store.block.LargeContent;
 import io.grapevine.store.block.PlainBlock;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,11 @@ public final class TypedEntries {
         }
         large.prepare();
         arrived.hold(large);
+    }
+
+    /** Sets what tells whether a value that is created now begins before its first write, as on a stale node. */
+    public void setBackdatesValues(Predicate<Now> backdates) {
+        writes.setBackdatesValues(backdates);
     }
 
     /** Under which origin this node writes the value of a key. */

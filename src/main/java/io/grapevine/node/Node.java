@@ -105,6 +105,7 @@ public final class Node {
         writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
         beginnings = new StaleBeginnings(parts.map, parts.replication.writes(), staleness, now);
+        map.typed().setBackdatesValues(beginnings::isStale);
         typedWrites = new TypedWrites(parts, writes, beginnings);
         upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
         retention = new RemovalRetention(parts, now);

@@ -60,7 +60,8 @@ final class MergedOperatorLaws {
         "10200294, a set from an old snapshot outranked a list before the node learned that the set had expired",
         "11200188, a starting node corrected a hash from its snapshot, which then escaped a shorter TTL",
         "11200520, a replaced hash from a snapshot renewed an expired version",
-        "12200262, a node turned ready by a timeout before it had merged its deferred conflicts"
+        "12200262, a node turned ready by a timeout before it had merged its deferred conflicts",
+        "13200440, a backdated list without a TTL took a touch from before its creation"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
