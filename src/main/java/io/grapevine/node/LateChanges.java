@@ -44,6 +44,9 @@ final class LateChanges {
     /** The versions that the key had before the current merge; null unless clients have removed elements from it. */
     private @Nullable List<Entry> beforeArrival;
 
+    /** When a client last removed the key of the current merge; 0 if that is not known. */
+    private long removedTimestamp;
+
     LateChanges(OrMap map, EndedValues ended, TypedWrites writes, OutgoingWrites outgoing) {
         this.map = map;
         this.ended = ended;
@@ -55,6 +58,7 @@ final class LateChanges {
     void beforeMerge(Now now, VersionedEntry arriving) {
         outgoing.removeExpiredUnderPrefix(now, arriving);
         long removed = applyUnseenRemoval(arriving);
+        removedTimestamp = removed;
         beforeArrival =
                 ended.hasRemovedElements(arriving) ? map.siblings(map.keyAt(arriving.address()), now.nanos()) : null;
         if (!ended.mayConcern(arriving)) {
@@ -177,13 +181,18 @@ final class LateChanges {
         TypedValue.Type type = TypedCopies.typeOf(versions.get(0));
         return versions.size() > 1
                 && (versions.stream().anyMatch(Entry::isEmptied)
-                        || type.hasNumbers() && type != TypedValue.Type.COUNTER
+                        || type.hasNumbers() && (type != TypedValue.Type.COUNTER || spansRemoval(versions))
                         || versions.stream()
                                         .map(version ->
                                                 map.values().idOf(version).beginnings())
                                         .distinct()
                                         .count()
                                 > 1);
+    }
+
+    /** Whether a counter began before a removal, so that a corrected version lacks amounts which a sibling has. */
+    private boolean spansRemoval(List<Entry> versions) {
+        return removedTimestamp > 0 && map.values().idOf(versions.get(0)).firstBegan() < removedTimestamp;
     }
 
     /**

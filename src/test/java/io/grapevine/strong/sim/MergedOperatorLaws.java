@@ -70,6 +70,7 @@ final class MergedOperatorLaws {
     /** Seeds that once failed, with the bug that they found. Later changes alter what happens in these runs. */
     @ParameterizedTest
     @CsvSource({
+        "14100073, an addition beside the correction of a removed counter brought its amounts back",
         "771, the model missed that an element keeps the TTL of its removed collection",
         "1344, a tunnel delivered a write after a partition with the TTL from before",
         "933, two concurrent touches had the same timestamp",
