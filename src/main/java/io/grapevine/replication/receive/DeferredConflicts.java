@@ -9,8 +9,8 @@ import java.util.List;
 
 /**
  * Holds the arriving entries that conflict with those of a starting node. Deciding a conflict can end the arriving
- * entry, renew it, or rewrite the local one, and none of that can be undone. But an entry from a snapshot may have ended
- * or expired since, which the node knows only when it has compared itself with its peers.
+ * entry, renew it, or rewrite the local one, and none of that can be undone. But an entry from a snapshot may have
+ * ended or expired since, which the node knows only when it has compared itself with its peers.
  */
 final class DeferredConflicts {
 
