@@ -21,6 +21,8 @@ public final class SmallHeap {
 
     private static final long MIN_FREE_BYTES = 12L << 20;
 
+    private static final long MSET_RESERVE_BYTES = 20L << 20;
+
     /** So many JSON values are allowed however full the cache is. */
     private static final int ASSURED_JSON_VALUES =
             (int) Math.min(Json.MAX_VALUES, Math.max(HEAP_BYTES - (64L << 20), 32L << 20) / 512);
@@ -94,11 +96,17 @@ public final class SmallHeap {
     }
 
     /**
-     * The same for a batch or an {@code MSET}. Its values are on the heap only twice, because their copies become the
+     * The same for a batch. Its values are on the heap only twice, because their copies become the
      * entries, and peers get them one by one.
      */
     public static long batchBytes(long usedBytes) {
         return freeBytes(usedBytes) / 9 * 4;
+    }
+
+    /** The same for an {@code MSET}. It needs a reserve, because nothing is evicted until all its values are stored. */
+    public static long msetBytes(long usedBytes) {
+        long spareBytes = freeBytes(usedBytes) - MSET_RESERVE_BYTES;
+        return Math.max(requestBytes(usedBytes), Math.min(batchBytes(usedBytes), spareBytes));
     }
 
     /**

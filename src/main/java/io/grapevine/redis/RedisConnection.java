@@ -203,7 +203,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         } else {
             // A transaction keeps one more copy.
             long msetBytes =
-                    client.transaction() == null ? SmallHeap.batchBytes(usedBytes) : SmallHeap.requestBytes(usedBytes);
+                    client.transaction() == null ? SmallHeap.msetBytes(usedBytes) : SmallHeap.requestBytes(usedBytes);
             reader.limit(maxCommandBytes(SmallHeap.commandBytes(usedBytes)), maxCommandBytes(msetBytes));
         }
     }
