@@ -21,8 +21,6 @@ public final class SmallHeap {
 
     private static final long MIN_FREE_BYTES = 12L << 20;
 
-    private static final long MSET_RESERVE_BYTES = 20L << 20;
-
     /** So many JSON values are allowed however full the cache is. */
     private static final int ASSURED_JSON_VALUES =
             (int) Math.min(Json.MAX_VALUES, Math.max(HEAP_BYTES - (64L << 20), 32L << 20) / 512);
@@ -103,10 +101,18 @@ public final class SmallHeap {
         return freeBytes(usedBytes) / 9 * 4;
     }
 
-    /** The same for an {@code MSET}. It needs a reserve, because nothing is evicted until all its values are stored. */
+    /**
+     * The same for an {@code MSET}, which evicts nothing until all its values are stored. A cache that has been full
+     * can take more heap than its entries weigh.
+     */
     public static long msetBytes(long usedBytes) {
-        long spareBytes = freeBytes(usedBytes) - MSET_RESERVE_BYTES;
-        return Math.max(requestBytes(usedBytes), Math.min(batchBytes(usedBytes), spareBytes));
+        for (WeakReference<OrMap> known : MAPS) {
+            OrMap map = known.get();
+            if (map != null && map.counts().evicted() > 0) {
+                return freeBytes(usedBytes) / 4;
+            }
+        }
+        return batchBytes(usedBytes);
     }
 
     /**
