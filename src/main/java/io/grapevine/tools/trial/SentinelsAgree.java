@@ -1,13 +1,20 @@
 package io.grapevine.tools.trial;
 
 import java.io.IOException;
-import java.util.HashSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** While no node has trouble, all sentinels name the same node. */
+/**
+ * While no node has trouble, all sentinels name the same node. A node that knows no leader of the strong keys cannot
+ * name it. That is the only sign of a cut that blocks TCP alone.
+ */
 final class SentinelsAgree extends Judge {
 
     private static final int EVERY_MILLIS = 250;
@@ -16,6 +23,7 @@ final class SentinelsAgree extends Judge {
     private static final long SWITCH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final Troubles troubles;
+    private final Set<TestedNode> withoutLeader = ConcurrentHashMap.newKeySet();
     private volatile boolean isEnded;
 
     SentinelsAgree(Troubles troubles) {
@@ -32,7 +40,7 @@ final class SentinelsAgree extends Judge {
                 sentinels.forEach(sentinel -> named.put(sentinel, ask(sentinel, credentials)));
                 checked();
                 long now = System.nanoTime();
-                if (new HashSet<>(named.values()).size() == 1 && !named.containsValue("")) {
+                if (agree(named.values())) {
                     agreedNanos = now;
                 } else if (now - agreedNanos > SWITCH_NANOS) {
                     troubles.askLater(agreedNanos, now, () -> fault("the sentinels kept disagreeing: " + named));
@@ -43,6 +51,22 @@ final class SentinelsAgree extends Judge {
         } catch (InterruptedException e) {
             // The trial ends.
         }
+    }
+
+    /** Takes a node's answer to {@code GET /v1/cluster}. */
+    void onView(TestedNode node, @Nullable Object view) {
+        Object strong = Json.field(view, "strong");
+        if (!Json.items(strong, "prefixes").isEmpty() && Json.field(strong, "leader") == null) {
+            withoutLeader.add(node);
+        } else {
+            withoutLeader.remove(node);
+        }
+    }
+
+    /** Whether the sentinels name one node, except for one sentinel for each node without a leader. */
+    boolean agree(Collection<String> named) {
+        int needed = named.size() - withoutLeader.size();
+        return named.stream().anyMatch(id -> !id.isEmpty() && Collections.frequency(named, id) >= needed);
     }
 
     void end() {
