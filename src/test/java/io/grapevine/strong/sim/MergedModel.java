@@ -158,8 +158,16 @@ final class MergedModel {
         return undecided.stream().anyMatch(step -> mayRemove(step, write))
                 || nanos >= ttls.earliestExpiry(write, known)
                 || write.number >= decidedCount && write.beginnings.stream().anyMatch(this::mayEndWithMissedValue)
+                || write.number >= decidedCount && losesToShownPut(write, shown)
                 || undecided.stream().anyMatch(winner -> !losers.get(winner.number) && mayBeat(winner, write)
                         && (shown.get(winner.number) || mayBeMissing(winner, shown, known, nanos, losers)));
+    }
+
+    /** A stale node's value loses to that of a PUT, also if changes have replaced all elements of the PUT itself. */
+    private boolean losesToShownPut(MergedStep write, BitSet shown) {
+        return write.beginnings.stream().allMatch(MergedStep::beginsStale)
+                && history.writesOf(shown).stream().flatMap(element -> element.beginnings.stream())
+                        .anyMatch(beginning -> beginning.isPut() && gone.get(beginning.number));
     }
 
     /** Only beginnings compete, so a change never makes its value win. */

@@ -61,7 +61,9 @@ final class MergedOperatorLaws {
         "11200188, a starting node corrected a hash from its snapshot, which then escaped a shorter TTL",
         "11200520, a replaced hash from a snapshot renewed an expired version",
         "12200262, a node turned ready by a timeout before it had merged its deferred conflicts",
-        "13200440, a backdated list without a TTL took a touch from before its creation"
+        "13200440, a backdated list without a TTL took a touch from before its creation",
+        "15200378, the model expected a change to replace the TTL that it keeps",
+        "15200491, the model took the value of a put for ended when only its first field was"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();

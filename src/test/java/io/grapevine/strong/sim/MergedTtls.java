@@ -140,6 +140,11 @@ final class MergedTtls {
         if (!later.knew(earlier) && !(isOfSameValue && history.isEarlier(earlier, later))) {
             return false;
         }
+        // A change keeps the TTL that was right for its value when all nodes had the later one.
+        if (later.convergedNanos < write.nanos
+                && kept.getOrDefault(write, new BitSet()).get(earlier.number)) {
+            return false;
+        }
         // Exceptions C and E: a change that merges two values keeps the TTL that the key showed, which may be either.
         if (!isOfSameValue
                 && later.deadlineNanos < earlier.deadlineNanos
