@@ -202,8 +202,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             reader.limit(MAX_BYTES_WITHOUT_TOKEN);
         } else {
             // A transaction keeps one more copy.
-            long msetBytes =
-                    client.transaction() == null ? SmallHeap.msetBytes(usedBytes) : SmallHeap.requestBytes(usedBytes);
+            long msetBytes = SmallHeap.msetBytes(usedBytes) / 4 * (client.transaction() == null ? 4 : 3);
             reader.limit(maxCommandBytes(SmallHeap.commandBytes(usedBytes)), maxCommandBytes(msetBytes));
         }
     }

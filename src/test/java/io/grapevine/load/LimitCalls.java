@@ -340,6 +340,8 @@ public final class LimitCalls {
                 Call.of("long name", Call.RESP, () -> command(name(COMMAND_BYTES)))
                         .gets("400"),
                 Call.of("many values", Call.RESP, () -> longWrite("MSET")).gets("200|400"),
+                Call.of("values below the limit", Call.RESP, () -> command(mset(68)))
+                        .gets("200|400"),
                 Call.of("longest of values", Call.RESP, () -> command(mset(115)))
                         .gets("200|400"),
                 Call.of("many fields", Call.RESP, () -> longWrite("HSET", "load/fields"))
