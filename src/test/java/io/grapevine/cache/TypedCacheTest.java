@@ -16,6 +16,7 @@ import io.grapevine.testkit.Keyspace;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.math.BigDecimal;
@@ -173,7 +174,7 @@ final class TypedCacheTest {
     @Test
     void anyNumberOfValuesNeedsLittleOfTheStack() throws Exception {
         Map<String, Long> many = new LinkedHashMap<>();
-        for (long i = 0; i < 200_000; i++) {
+        for (long i = 0; i < TestSize.of(20_000, 200_000); i++) {
             many.put("n" + i, i);
         }
         AsyncCache<Long> numbers = cache.typed(Codec.longs()).async();

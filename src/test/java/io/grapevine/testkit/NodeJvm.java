@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The JVM that runs nodes in processes of their own: that of the image, or a newer one, if there is one, and else that of the tests. It
@@ -28,6 +30,9 @@ final class NodeJvm {
             System.getProperty("os.name").equals("Linux") ? List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=error") : List.of();
 
     private static final Path JAR = Path.of(NodeProcess.THIS_VERSION.get(1));
+
+    /** The options that use the archives of other versions. */
+    private static final Map<List<String>, List<String>> OTHER_ARCHIVES = new ConcurrentHashMap<>();
 
     private static final int MAJOR;
     private static final Path JAVA;
@@ -48,7 +53,7 @@ final class NodeJvm {
      * Returns the start of a command.
      *
      * @param version what tells java which program to run: {@code -jar} or {@code -cp}, and a path that begins with a jar. Another one than that of
-     *     this version runs without the archive: making one takes longer than a few starts
+     *     this version has an archive only after {@link #prepare}
      */
     static List<String> command(List<String> version) {
         String options = System.getProperty("grapevine.jvmOptions");
@@ -59,12 +64,19 @@ final class NodeJvm {
             command.addAll(quickStart());
             if (JAR.equals(Path.of(version.get(1).split(File.pathSeparator)[0]))) {
                 command.addAll(Archive.OPTIONS);
+            } else if (OTHER_ARCHIVES.containsKey(version)) {
+                command.addAll(OTHER_ARCHIVES.get(version));
             } else {
                 // Verifying the bytecode would take a third of the start.
                 command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
             }
         }
         return command;
+    }
+
+    /** Makes an archive for another version. That pays off after about ten starts. */
+    static void prepare(List<String> version) {
+        OTHER_ARCHIVES.put(version, archive(version));
     }
 
     /** Returns the command that runs the jar with {@code bin/grapevine}, without a rehearsal in the background. */
@@ -96,16 +108,19 @@ final class NodeJvm {
 
     /** The options that use the archive of the jar. The first process that needs it makes it. */
     private static final class Archive {
-        private static final List<String> OPTIONS = archive();
+        private static final List<String> OPTIONS = archive(NodeProcess.THIS_VERSION);
     }
 
-    private static List<String> archive() {
-        Path archive = JAR.resolveSibling(JAR.getFileName() + "." + MAJOR + ".classes");
-        return MachineLock.holding(JAR.resolveSibling(JAR.getFileName() + ".lock"), () -> {
+    private static List<String> archive(List<String> version) {
+        Path jar = Path.of(version.get(1).split(File.pathSeparator)[0]);
+        Path archive = jar.resolveSibling(jar.getFileName() + "." + MAJOR + ".classes");
+        return MachineLock.holding(jar.resolveSibling(jar.getFileName() + ".lock"), () -> {
             try {
-                if (!Files.exists(archive) || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(JAR)) < 0) {
+                if (!Files.exists(archive)
+                        || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                     Files.deleteIfExists(archive);
-                    record((MAJOR >= WITH_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=") + archive);
+                    String option = MAJOR >= WITH_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
+                    record(version, option + archive);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
@@ -119,11 +134,11 @@ final class NodeJvm {
     }
 
     /** Its JVM writes the archive when the nodes end. */
-    private static void record(String recording) throws IOException {
+    private static void record(List<String> version, String recording) throws IOException {
         List<String> command = java();
         command.addAll(quickStart());
         command.addAll(List.of(recording, silence()));
-        command.addAll(NodeProcess.THIS_VERSION);
+        command.addAll(version);
         Rehearsal.run(Files.createTempDirectory("classes"), command);
     }
 }

@@ -44,7 +44,9 @@ public final class PreviousVersion {
         if (given != null) {
             return List.of("-jar", Path.of(given).toAbsolutePath().toString());
         }
-        return compiledInto(directory, commit());
+        List<String> version = compiledInto(directory, commit());
+        NodeJvm.prepare(version);
+        return version;
     }
 
     /** Does the same as {@link #compiledInto(Path)} with any commit. */

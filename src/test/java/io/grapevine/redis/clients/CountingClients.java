@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Programs whose Redis clients send a command every 50 ms, and print its outcome. */
@@ -18,6 +21,8 @@ final class CountingClients implements AutoCloseable {
     private static final int CALM_COUNT = 20;
 
     private final List<ClientProgram> programs = new ArrayList<>();
+    private final Map<ClientProgram, Integer> parsedLengths = new HashMap<>();
+    private final List<Attempt> attempts = new ArrayList<>();
     /** The names of those that have to work. */
     private final List<String> clients = new ArrayList<>();
 
@@ -38,19 +43,27 @@ final class CountingClients implements AutoCloseable {
         clients.remove(name);
     }
 
-    List<Attempt> attempts() {
-        return programs.stream().flatMap(program -> ATTEMPT.matcher(program.output()).results())
-                .map(line -> new Attempt(line.group(1), line.group(2).equals("ok"), Long.parseLong(line.group(3)), line.group(4))).toList();
+    synchronized List<Attempt> attempts() {
+        for (ClientProgram program : programs) {
+            String output = program.output();
+            Matcher line = ATTEMPT.matcher(output).region(parsedLengths.getOrDefault(program, 0), output.length());
+            while (line.find()) {
+                boolean isOk = line.group(2).equals("ok");
+                attempts.add(new Attempt(line.group(1), isOk, Long.parseLong(line.group(3)), line.group(4)));
+                parsedLengths.put(program, line.end());
+            }
+        }
+        return List.copyOf(attempts);
     }
 
     /** Waits until each client works. */
     void awaitCalm(String what) {
         long nowMillis = System.currentTimeMillis();
         soon().untilAsserted(() -> {
-            List<Attempt> all = attempts();
+            Map<String, List<Attempt>> all = attempts().stream().collect(Collectors.groupingBy(Attempt::client));
             List<String> lagging = new ArrayList<>();
             for (String client : clients) {
-                List<Attempt> own = all.stream().filter(one -> one.client.equals(client)).toList();
+                List<Attempt> own = all.getOrDefault(client, List.of());
                 if (own.stream().filter(one -> one.isOk && one.millis > nowMillis).count() < CALM_COUNT) {
                     lagging.add(client + ": " + (own.isEmpty() ? programs : own.get(own.size() - 1)));
                 }
