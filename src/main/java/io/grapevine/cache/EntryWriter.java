@@ -37,7 +37,7 @@ final class EntryWriter {
         if (refusal != null) {
             return refusal;
         }
-        Entry written = write(node, now, key, value, options, ttlNanos(old, now, options));
+        Entry written = write(node, now, key, old, value, options);
         return new WriteResult(old == null ? WriteResult.Status.CREATED : WriteResult.Status.REPLACED, entries.shown(written, now.nanos()));
     }
 
@@ -47,14 +47,25 @@ final class EntryWriter {
         return kept == null ? settings.ttlNanos(options.ttlNanos()) : Math.max(1, kept.ttlNanos());
     }
 
-    /** Puts a value without a look at the precondition. */
-    @Nullable Entry write(Node node, Now now, Key key, byte[] value, WriteOptions options, long ttlNanos) {
+    /** Whether a put must not replace a value that this node has missed. */
+    boolean mustBackdate(Node node, Now now, @Nullable Entry old, WriteOptions options) {
+        Precondition condition = options.precondition();
+        boolean isDerived = old == null ? condition != Precondition.NONE : condition == StaleChanges.DERIVED;
+        return isDerived && node.writes().mustBackdate(now);
+    }
+
+    /** Puts a value whose precondition holds. */
+    @Nullable Entry write(Node node, Now now, Key key, @Nullable Entry old, byte[] value, WriteOptions options) {
+        long ttlNanos = ttlNanos(old, now, options);
         if (options.local()) {
             return node.writes().putLocal(now, key, options.contentType(), value, ttlNanos);
         }
         boolean keepsNoTtl = options.ttlNanos() == WriteOptions.KEEP_TTL && ttlNanos == WriteOptions.FOREVER
                 && !map.isStrong(key) && !node.staging().isOpen();
         long leftNanos = keepsNoTtl ? OrMap.KEEP_NO_TTL : ttlNanos;
+        if (mustBackdate(node, now, old, options) && !map.isStrong(key)) {
+            return node.writes().putBackdated(now, key, options.contentType(), value, leftNanos);
+        }
         return node.writes().put(now, key, options.contentType(), value, leftNanos).entry();
     }
 

@@ -15,6 +15,9 @@ public final class StaleChanges {
     public static final String REFUSAL = "this node is catching up with the other members, and cannot tell yet whether"
             + " the key exists; nothing was changed; retry soon, or ask another node";
 
+    /** Always holds. It marks the put of a command that has edited the value, or has found the key missing. */
+    public static final Precondition DERIVED = shown -> true;
+
     /** Ends a wait if the node has stopped. */
     private static final long MAX_WAIT_SECONDS = 12;
 

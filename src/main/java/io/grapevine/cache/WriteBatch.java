@@ -136,10 +136,10 @@ public final class WriteBatch {
             put.onRefused();
             return;
         }
-        long ttlNanos = cache.writer().ttlNanos(old, now, options);
         Entry written = block == null || options.ttlNanos() == WriteOptions.KEEP_TTL
-                ? cache.writer().write(node, now, key(), put.value(), options, ttlNanos)
-                : node.writes().put(now, keyHash, block, ttlNanos);
+                || cache.writer().mustBackdate(node, now, old, options)
+                ? cache.writer().write(node, now, key(), old, put.value(), options)
+                : node.writes().put(now, keyHash, block, cache.writer().ttlNanos(old, now, options));
         put.onWritten(this, Objects.requireNonNull(written, "a put has time left"), old == null);
     }
 

@@ -89,7 +89,7 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
      * hybrid clock, which follows the fastest wall clock that the writer has heard of.
      */
     public long writtenMillis() {
-        return timestamp() >>> HybridClock.FRACTION_BITS;
+        return writtenAt() >>> HybridClock.FRACTION_BITS;
     }
 
     /** Whether a touch has set the TTL, and not the write that began the value. */

@@ -19,7 +19,6 @@ import io.grapevine.store.eviction.VictimSampler;
 import io.grapevine.store.order.KeyOrders;
 import io.grapevine.store.order.LazyIndex;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -390,12 +389,11 @@ final class EntryStore implements EntrySlots.Owner {
         return found;
     }
 
-    /** See {@link TypedEntries#lastExpired}. */
-    @Nullable ValueId lastExpired(Key key) {
+    /** See {@link TypedEntries#expiredIds}. */
+    Stream<ValueId> expiredIds(Key key) {
         Stream<ValueId> lapsed = origins.lapsed().records().of(key.hash()).stream()
                 .map(lapse -> new ValueId(List.of(lapse.began), 0, lapse.isExclusive, 0, List.of()));
-        return Stream.concat(expiredOf(key).stream().map(values::idOf), lapsed)
-                .max(Comparator.comparingLong(ValueId::began)).orElse(null);
+        return Stream.concat(expiredOf(key).stream().map(values::idOf), lapsed);
     }
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */

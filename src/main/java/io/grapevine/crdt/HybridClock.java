@@ -125,7 +125,7 @@ public final class HybridClock {
         return marked;
     }
 
-    static long asFirstTtl(long timestamp) {
+    public static long asFirstTtl(long timestamp) {
         return timestamp | FIRST_TTL_BITS;
     }
 

@@ -218,6 +218,17 @@ public final class OrMap implements KeyFactory {
     }
 
     /**
+     * Writes a merged entry with a past timestamp, so that it loses to the puts that this node has missed. A new TTL
+     * still dates from now. The key's expired entries stay if one of them ranks higher, and wins if it was renewed.
+     *
+     * @param rank above the timestamps of the key's live entries
+     */
+    public MapChange putBackdated(Now now, Key key, String contentType, byte[] value, long leftNanos, long rank) {
+        entries.setNow(now);
+        return writes.putBackdated(now, key, key.pack(contentType, value), leftNanos, rank);
+    }
+
+    /**
      * As {@link #put(Now, Key, String, byte[], long)}, for a {@link PlainBlock} and its {@link #keyHash}.
      *
      * @return valid until the next write

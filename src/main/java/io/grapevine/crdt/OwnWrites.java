@@ -121,11 +121,33 @@ final class OwnWrites {
         }
         long next = clock.tick(now);
         Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
+        return replace(now, key, entry, old, others, entry.kind() != EntryKind.TYPED);
+    }
+
+    /** Ends the other entries of a key that a new one replaces. */
+    private MapChange replace(
+            Now now, Key key, Entry entry, @Nullable Entry old, List<Entry> others, boolean endsExpired) {
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
-        if (entry.kind() != EntryKind.TYPED) {
+        if (endsExpired) {
             kills = entries.endExpired(now, key, kills);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
+    }
+
+    /** See {@link OrMap#putBackdated}. */
+    MapChange putBackdated(Now now, Key key, byte[] block, long ttlNanos, long rank) {
+        boolean keepsNoTtl = ttlNanos == OrMap.KEEP_NO_TTL;
+        long leftNanos = keepsNoTtl ? VersionedEntry.FOREVER : ttlNanos;
+        requireTtl(leftNanos);
+        Entry old = entries.unexpired(now, keys.find(key));
+        List<Entry> others = siblings.others(now, key);
+        long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
+        long kept = siblings.keptTouch(clock, old, others, deadlineNanos, keepsNoTtl);
+        clock.observe(rank);
+        long next = clock.tick(now);
+        long touch = kept != 0 ? kept : clock.firstTtl(next);
+        Entry entry = write(now, rank, touch, key.hash(), block, deadlineNanos, false, old);
+        return replace(now, key, entry, old, others, entries.expiredIds(key).allMatch(id -> id.began() < rank));
     }
 
     private static boolean showsNothing(@Nullable Entry old, List<Entry> others) {

@@ -9,6 +9,7 @@ import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.store.block.LargeContent;
 import io.grapevine.store.block.PlainBlock;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -206,10 +207,12 @@ public final class TypedEntries {
         return ids;
     }
 
-    /** Of the expired values of a key that another node may have renewed, the one that began last; null for none. */
-    public @Nullable ValueId lastExpired(Now now, Key key) {
+    /** The expired values of a key that another node may have renewed. The one that began last comes first. */
+    public List<ValueId> expiredIds(Now now, Key key) {
         siblings.expireDue(now, key);
-        return entries.lastExpired(key);
+        return entries.expiredIds(key)
+                .sorted(Comparator.comparingLong(ValueId::began).reversed())
+                .toList();
     }
 
     /** Whether a key with this hash has expired entries, which another node may have renewed. */

@@ -152,7 +152,7 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
         return context;
     }
 
-    /** As {@link Entry#touch}. */
+    @Override
     public long touch() {
         return 0;
     }

@@ -28,15 +28,19 @@ public final class ClientWrites {
     private final Replication replication;
     private final MemoryGuard memory;
     private final Seams seams;
+    private final EndedValues ended;
+    private final StaleBeginnings beginnings;
 
     /** Why clients may not write during this call; null if they may. */
     private @Nullable String refusal;
 
-    ClientWrites(NodeParts parts) {
+    ClientWrites(NodeParts parts, StaleBeginnings beginnings) {
         map = parts.map;
         replication = parts.replication;
         memory = parts.memoryGuard;
         seams = parts.seams;
+        ended = parts.endedValues;
+        this.beginnings = beginnings;
     }
 
     /**
@@ -57,12 +61,20 @@ public final class ClientWrites {
 
     /** @param leftNanos the ttl, at least 1, or {@link VersionedEntry#FOREVER} */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
-        checkAccepted(key);
-        if (memory.mustShrink() && kindOf(key).isOfClients()) {
-            memory.checkPlain(now, key, value.length);
-        }
-        seams.strong.checkWrite(key);
+        checkPut(now, key, value);
         return seams.target.put(now, key, contentType, value, leftNanos);
+    }
+
+    /** Whether a put that depends on what this node shows has to be {@linkplain #putBackdated backdated}. */
+    public boolean mustBackdate(Now now) {
+        return !seams.target.isOpen() && beginnings.isStale(now);
+    }
+
+    /** Writes a value of a merged key that loses to the puts which this node has missed: {@link StaleBeginnings}. */
+    public Entry putBackdated(Now now, Key key, String contentType, byte[] value, long leftNanos) {
+        checkPut(now, key, value);
+        long rank = beginnings.rankOfPut(now, key, ended.endedUntil(key.hash()));
+        return seams.target.replicate(now, map.putBackdated(now, key, contentType, value, leftNanos, rank));
     }
 
     /** Writes a packed entry, and returns it: {@link OrMap#put(Now, long, byte[], long)}. */
@@ -154,6 +166,14 @@ public final class ClientWrites {
     }
 
     // ---- checks
+
+    private void checkPut(Now now, Key key, byte[] value) {
+        checkAccepted(key);
+        if (memory.mustShrink() && kindOf(key).isOfClients()) {
+            memory.checkPlain(now, key, value.length);
+        }
+        seams.strong.checkWrite(key);
+    }
 
     private void checkAccepted(Key key) {
         if (refusal != null) {

@@ -102,10 +102,10 @@ public final class Node {
         lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), parts);
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         staleness = new StalenessCheck(parts, lifecycle);
-        writes = new ClientWrites(parts);
         memory = parts.memoryGuard;
         beginnings = new StaleBeginnings(parts.map, parts.replication.writes(), staleness, now);
         map.typed().setBackdatesValues(beginnings::isStale);
+        writes = new ClientWrites(parts, beginnings);
         typedWrites = new TypedWrites(parts, writes, beginnings);
         upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
         retention = new RemovalRetention(parts, now);

@@ -3,9 +3,11 @@ package io.grapevine.node;
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.HybridClock;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.replication.OutgoingWrites;
 import io.grapevine.store.block.Key;
+import java.util.List;
 
 /**
  * Backdates the values that changes create on a stale node. Such a node may find a key missing only because it lacks a
@@ -74,16 +76,47 @@ final class StaleBeginnings {
         for (Entry tombstone : map.siblings(key, now.nanos())) {
             latest = Math.max(latest, map.values().idOf(tombstone).began());
         }
-        ValueId expired = map.typed().lastExpired(now, key);
-        if (expired != null && expired.began() > latest) {
-            if (expired.isExclusive() && expired.began() - 1 > ended) {
-                // The put has expired only here if another node has renewed it.
-                return expired.began() - 1;
+        List<ValueId> expired = map.typed().expiredIds(now, key);
+        if (!expired.isEmpty() && expired.get(0).began() > latest) {
+            if (canPrecede(expired.get(0), ended)) {
+                return expired.get(0).began() - 1;
             }
-            latest = expired.began();
+            latest = expired.get(0).began();
         }
-        // One step for each margin puts a value after its predecessors that this node has forgotten.
-        long earliest = complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
-        return Math.min(timestamp, Math.max(earliest, latest + 1));
+        return Math.min(timestamp, Math.max(earliest(now), latest + 1));
+    }
+
+    /** The same for a put that depends on what the stale node shows. A string is named by its timestamp alone. */
+    long rankOfPut(Now now, Key key, long endedUntil) {
+        long latest = Math.max(endedUntil, writes.lastRemoval(key));
+        List<Entry> live = map.siblings(key, now.nanos());
+        List<ValueId> expired = map.typed().expiredIds(now, key);
+        if (!expired.isEmpty()) {
+            long began = expired.get(0).began();
+            // Only one string fits before the put. The edits of its writer rank by their dots.
+            boolean isFree = expired.stream().allMatch(id -> id.began() == began)
+                    && live.stream()
+                            .allMatch(entry -> entry.timestamp() == began - 1
+                                    && entry.origin().equals(map.self()));
+            if (isFree && canPrecede(expired.get(0), latest)) {
+                return began - 1;
+            }
+            latest = Math.max(latest, Math.max(began, map.typed().lastExpiredWrite(now, key)));
+        }
+        for (Entry replaced : live) {
+            // A put that keeps a TTL has to rank above that too.
+            latest = Math.max(latest, HybridClock.asFirstTtl(replaced.timestamp()));
+        }
+        return Math.max(earliest(now), latest + 1);
+    }
+
+    /** A put has expired only here if another node has renewed it. Its successor then has to lose. */
+    private static boolean canPrecede(ValueId expired, long ended) {
+        return expired.isExclusive() && expired.began() - 1 > ended;
+    }
+
+    /** One step for each margin puts a value after its predecessors that this node has forgotten. */
+    private long earliest(Now now) {
+        return complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
     }
 }

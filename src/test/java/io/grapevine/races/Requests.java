@@ -52,6 +52,10 @@ final class Requests {
             new Request("SETEX", Action.PUT, ValueType.TEXT, Ttl.SET, "SET $k $e PX $t"),
             new Request("SET:keep", Action.PUT, ValueType.TEXT, Ttl.KEEP, "SET $k $e KEEPTTL"),
             new Request("SETNX", Action.PUT, ValueType.TEXT, Ttl.NONE, "SETNX $k $e").onlyIf(Condition.ABSENT),
+            new Request("SET:nx", Action.PUT, ValueType.COUNTER, Ttl.SET, "SET $k $n NX PX $t")
+                    .onlyIf(Condition.ABSENT),
+            new Request("MSETNX", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSETNX $k $e").onlyIf(Condition.ABSENT),
+            new Request("APPEND", Action.ADD, ValueType.TEXT, Ttl.KEEP, "APPEND $k $e"),
             new Request("MSET", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSET $k $e"),
             new Request("DEL", Action.DELETE, ValueType.NONE, Ttl.KEEP, "DEL $k"),
             new Request("GETDEL", Action.DELETE, ValueType.NONE, Ttl.KEEP, "GETDEL $k").onlyIf(Condition.PRESENT),

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * One client sends its requests in sequence: it stores or renews a value at a node of the majority, and then changes
@@ -56,7 +57,14 @@ class StaleChangeLaws {
             "RPUSH LPOP RPUSH",
             "XADD",
             "PFADD",
-            "BF.ADD");
+            "BF.ADD",
+            "text:absent",
+            "SETNX",
+            "SET:nx",
+            "SET:nx INCRBY",
+            "MSETNX",
+            "APPEND",
+            "APPEND APPEND");
 
     private record Sequence(String key, String past, String stored, String changes) {}
 
@@ -107,13 +115,70 @@ class StaleChangeLaws {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "del", "del:prefix", "text", "put:ttl patch"})
+    void anEditOfAStringAtAStaleNodeUndoesNothing(String missed) {
+        try (RaceCluster cluster = new RaceCluster(1)) {
+            cluster.keepLease(C);
+            send(cluster, A, "key", "text:ttl", 0, TTL_NANOS);
+            cluster.run(10 * SECOND);
+            cluster.disconnect(true);
+            cluster.connectOnly(A, B);
+            send(cluster, A, "key", missed, 1, TTL_NANOS);
+            cluster.run(10 * SECOND);
+            send(cluster, C, "key", "APPEND APPEND", 3, TTL_NANOS);
+            Reading expected = cluster.client(missed.isEmpty() ? C : A).read("key", cluster.nanos());
+
+            cluster.connectAll();
+            cluster.run(70 * SECOND);
+
+            for (int node : List.of(A, B, C)) {
+                assertThat(cluster.client(node).read("key", cluster.nanos()))
+                        .matches(actual -> isAbout(actual, expected), expected.toString());
+            }
+        }
+    }
+
+    /** Rate limiters and locks create their keys again and again, as they expire or are removed. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SET:nx", "SET:nx INCRBY", "SET:nx INCRBY EXPIRE", "SETNX DEL", "APPEND EXPIRE", "add:ttl"})
+    void theLastOfTheValuesThatAStaleNodeCreatesInTurnRemains(String cycle) {
+        try (RaceCluster cluster = new RaceCluster(1)) {
+            cluster.keepLease(C);
+            cluster.run(10 * SECOND);
+            send(cluster, A, "used", "number:ttl", 0, SHORT_TTL_NANOS);
+            cluster.run(300 * MILLI);
+            cluster.disconnect(true);
+            cluster.connectOnly(A, B);
+            List<String> keys = List.of("new", "used");
+            for (int round = 0; round < 4; round++) {
+                cluster.run(2 * SECOND);
+                keys.forEach(key -> send(cluster, C, key, cycle, 0, SHORT_TTL_NANOS));
+            }
+            cluster.run(2 * SECOND);
+            keys.forEach(key -> send(cluster, C, key, "SET:nx INCRBY", 3, TTL_NANOS));
+
+            cluster.connectAll();
+            cluster.run(70 * SECOND);
+
+            for (int node : List.of(A, B, C)) {
+                assertThat(keys)
+                        .map(key -> cluster.client(node).command("GET", key).text())
+                        .containsOnly("11000");
+            }
+        }
+    }
+
     private static Sequence draw(String key, SplittableRandom random) {
         String past = PASTS.get(random.nextInt(PASTS.size()));
         String stored =
                 past.startsWith("put") && random.nextBoolean() ? "touch" : PUTS.get(random.nextInt(PUTS.size()));
         // JSON.SET would keep the short TTL, or meet another type.
         boolean isUnfit = stored.equals("JSON.SET") && past.contains(":ttl");
-        return new Sequence(key, past, isUnfit ? "" : stored, CHANGES.get(random.nextInt(CHANGES.size())));
+        String changes = CHANGES.get(random.nextInt(CHANGES.size()));
+        // Once it is changed, a backdated put can end with a removal from the last seconds before the cut.
+        boolean mayEnd = changes.equals("SET:nx INCRBY") && stored.isEmpty() && past.matches("(?i).*del");
+        return new Sequence(key, past, isUnfit ? "" : stored, mayEnd ? "SET:nx" : changes);
     }
 
     private static void send(RaceCluster cluster, int node, String key, String names, int position, long ttlNanos) {

@@ -94,7 +94,7 @@ public final class ConditionalCommands {
                 return false;
             }
             for (int i = 0; i < keys.size(); i++) {
-                entries.put(client, keys.get(i), request.copy(3 + 2 * i), options.ttlNanos(entries.cache(), entries.shown(keys.get(i))));
+                entries.set(client, keys.get(i), request.copy(3 + 2 * i), options, entries.shown(keys.get(i)));
             }
             return true;
         }));

@@ -3,6 +3,7 @@ package io.grapevine.redis.values;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
+import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.AtomicSteps;
@@ -29,6 +30,8 @@ public final class Entries {
 
     /** Commands that name no ttl give none, whatever {@code cache.defaultTtl} is. */
     static final WriteOptions NO_TTL = new WriteOptions(WriteOptions.DEFAULT.contentType(), WriteOptions.FOREVER, Precondition.NONE, false);
+
+    static final WriteOptions DERIVED_NO_TTL = NO_TTL.withPrecondition(StaleChanges.DERIVED);
 
     private final ByteKeyCache cache;
     private final AtomicSteps steps;
@@ -139,10 +142,14 @@ public final class Entries {
 
     /** @param ttlNanos as in {@link WriteOptions}; negative to remove the entry, because its time has passed */
     void put(Client client, byte[] key, byte[] value, String contentType, long ttlNanos) {
+        put(client, key, value, contentType, ttlNanos, Precondition.NONE);
+    }
+
+    private void put(Client client, byte[] key, byte[] value, String contentType, long ttlNanos, Precondition marker) {
         if (ttlNanos < 0 && ttlNanos != WriteOptions.KEEP_TTL) {
             remove(client, key);
         } else {
-            onWrite(client, cache.put(key, value, new WriteOptions(contentType, ttlNanos, Precondition.NONE, false)));
+            onWrite(client, cache.put(key, value, new WriteOptions(contentType, ttlNanos, marker, false)));
         }
     }
 
@@ -151,12 +158,19 @@ public final class Entries {
         put(client, key, value, WriteOptions.DEFAULT.contentType(), ttlNanos);
     }
 
+    /** Writes a value whose options allow that. */
+    void set(Client client, byte[] key, byte[] value, SetOptions options, @Nullable CacheEntry old) {
+        boolean isDerived = options.ifAbsent() || old == null && options.condition() != null;
+        put(client, key, value, NO_TTL.contentType(), options.ttlNanos(cache, old),
+                isDerived ? StaleChanges.DERIVED : Precondition.NONE);
+    }
+
     /** Replaces the value of an entry, and nothing else of it. */
     void replace(Client client, byte[] key, byte[] value, @Nullable CacheEntry old) {
         if (old == null) {
-            put(client, key, value, WriteOptions.FOREVER);
+            onWrite(client, cache.put(key, value, DERIVED_NO_TTL));
         } else {
-            put(client, key, value, old.contentType(), WriteOptions.KEEP_TTL);
+            put(client, key, value, old.contentType(), WriteOptions.KEEP_TTL, StaleChanges.DERIVED);
         }
     }
 

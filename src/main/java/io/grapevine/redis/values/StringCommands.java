@@ -105,7 +105,7 @@ public final class StringCommands {
         CacheEntry old = entries.update(() -> {
             CacheEntry shown = options.readsOld() ? entries.shownString(key) : entries.shown(key);
             if (options.allows(shown)) {
-                entries.put(client, key, value, options.ttlNanos(cache, shown));
+                entries.set(client, key, value, options, shown);
             }
             return shown;
         });
@@ -125,7 +125,7 @@ public final class StringCommands {
         reply.flag(entries.update(() -> {
             boolean absent = entries.shown(key) == null;
             if (absent) {
-                entries.put(client, key, value, WriteOptions.FOREVER);
+                entries.replace(client, key, value, null);
             }
             return absent;
         }));
@@ -201,7 +201,7 @@ public final class StringCommands {
         }
     }
 
-    private List<PendingSet> pairs(Request request, String command) throws CommandException {
+    private List<PendingSet> pairs(Request request, String command, WriteOptions options) throws CommandException {
         if (request.count() % 2 == 0) {
             throw CommandException.wrongArity(command);
         }
@@ -209,13 +209,13 @@ public final class StringCommands {
         for (byte[] key : Entries.keys(request, 2)) {
             int value = 2 * pairs.size() + 2;
             entries.checkLength(request.length(value));
-            pairs.add(new PendingSet(sets).of(key, request.copy(value), Entries.NO_TTL));
+            pairs.add(new PendingSet(sets).of(key, request.copy(value), options));
         }
         return pairs;
     }
 
     private void mset(Client client, Request request, Reply reply) throws CommandException {
-        List<PendingSet> pairs = pairs(request, "mset");
+        List<PendingSet> pairs = pairs(request, "mset", Entries.NO_TTL);
         entries.steps().write(() -> {
             write(client, pairs);
             return true;
@@ -224,7 +224,7 @@ public final class StringCommands {
     }
 
     private void msetnx(Client client, Request request, Reply reply) throws CommandException {
-        List<PendingSet> pairs = pairs(request, "msetnx");
+        List<PendingSet> pairs = pairs(request, "msetnx", Entries.DERIVED_NO_TTL);
         reply.flag(entries.steps().write(() -> {
             for (PendingSet pair : pairs) {
                 if (entries.shown(pair.key()) != null) {
