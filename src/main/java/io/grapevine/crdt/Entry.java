@@ -89,7 +89,9 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
      * hybrid clock, which follows the fastest wall clock that the writer has heard of.
      */
     public long writtenMillis() {
-        return writtenAt() >>> HybridClock.FRACTION_BITS;
+        // Only the TTL of a backdated put has its real time.
+        long written = HybridClock.isFirstTtl(touch()) && isPlainValue() ? Math.max(timestamp(), touch()) : timestamp();
+        return written >>> HybridClock.FRACTION_BITS;
     }
 
     /** Whether a touch has set the TTL, and not the write that began the value. */

@@ -219,9 +219,9 @@ public final class OrMap implements KeyFactory {
 
     /**
      * Writes a merged entry with a past timestamp, so that it loses to the puts that this node has missed. A new TTL
-     * still dates from now. The key's expired entries stay if one of them ranks higher, and wins if it was renewed.
+     * still dates from now. The key's expired entries stay if one has a later timestamp, because it may be renewed.
      *
-     * @param rank above the timestamps of the key's live entries
+     * @param rank above the beginnings of the key's live values
      */
     public MapChange putBackdated(Now now, Key key, String contentType, byte[] value, long leftNanos, long rank) {
         entries.setNow(now);

@@ -147,7 +147,9 @@ final class OwnWrites {
         long next = clock.tick(now);
         long touch = kept != 0 ? kept : clock.firstTtl(next);
         Entry entry = write(now, rank, touch, key.hash(), block, deadlineNanos, false, old);
-        return replace(now, key, entry, old, others, entries.expiredIds(key).allMatch(id -> id.began() < rank));
+        boolean followsExpired =
+                entries.expiredValues(now, key).stream().allMatch(expired -> expired.ttl().timestamp() < rank);
+        return replace(now, key, entry, old, others, followsExpired);
     }
 
     private static boolean showsNothing(@Nullable Entry old, List<Entry> others) {

@@ -12,14 +12,6 @@ public interface Version extends EntryBlock {
 
     long timestamp();
 
-    /** See {@link Entry#touch}. */
-    long touch();
-
-    /** When it was written. That is its timestamp, unless a put was {@linkplain OrMap#putBackdated backdated}. */
-    default long writtenAt() {
-        return HybridClock.isFirstTtl(touch()) && isPlainValue() ? Math.max(timestamp(), touch()) : timestamp();
-    }
-
     /** What the reader finds in a version of a value that merges; null for any other. It is parsed only once. */
     @Nullable
     VersionContext context(CopyReader reader);

@@ -152,7 +152,7 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
         return context;
     }
 
-    @Override
+    /** As {@link Entry#touch}. */
     public long touch() {
         return 0;
     }

@@ -101,11 +101,12 @@ final class StaleBeginnings {
             if (isFree && canPrecede(expired.get(0), latest)) {
                 return began - 1;
             }
-            latest = Math.max(latest, Math.max(began, map.typed().lastExpiredWrite(now, key)));
+            latest = Math.max(latest, began);
         }
         for (Entry replaced : live) {
             // A put that keeps a TTL has to rank above that too.
-            latest = Math.max(latest, HybridClock.asFirstTtl(replaced.timestamp()));
+            latest = Math.max(
+                    latest, HybridClock.asFirstTtl(map.values().idOf(replaced).began()));
         }
         return Math.max(earliest(now), latest + 1);
     }

@@ -100,7 +100,7 @@ final class LateWrites {
     boolean isRemoved(VersionedEntry arrived) {
         // A tombstone has the timestamp of the value whose elements it hides. If it ended before that value, the nodes
         // that have the value would write it again and again.
-        return arrived.kind().isOfClients() && !arrived.isEmptied() && removedAfter(arrived, arrived.writtenAt()) > 0;
+        return arrived.kind().isOfClients() && !arrived.isEmptied() && removedAfter(arrived, arrived.timestamp()) > 0;
     }
 
     /** The timestamp of the last removal of the entry's key, by name or by prefix; 0 unless it is after this one. */

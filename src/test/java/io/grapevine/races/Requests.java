@@ -55,7 +55,7 @@ final class Requests {
             new Request("SET:nx", Action.PUT, ValueType.COUNTER, Ttl.SET, "SET $k $n NX PX $t")
                     .onlyIf(Condition.ABSENT),
             new Request("MSETNX", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSETNX $k $e").onlyIf(Condition.ABSENT),
-            new Request("APPEND", Action.ADD, ValueType.TEXT, Ttl.KEEP, "APPEND $k $e"),
+            new Request("APPEND", Action.ADD, ValueType.COUNTER, Ttl.KEEP, "APPEND $k $n"),
             new Request("MSET", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSET $k $e"),
             new Request("DEL", Action.DELETE, ValueType.NONE, Ttl.KEEP, "DEL $k"),
             new Request("GETDEL", Action.DELETE, ValueType.NONE, Ttl.KEEP, "GETDEL $k").onlyIf(Condition.PRESENT),

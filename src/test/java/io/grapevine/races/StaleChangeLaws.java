@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StaleChangeLaws {
 
-    private static final int KEY_COUNT = 400;
+    private static final int KEY_COUNT = 600;
     private static final long TTL_NANOS = 1_000 * SECOND;
     private static final long SHORT_TTL_NANOS = 1_500 * MILLI;
 
@@ -57,14 +57,10 @@ class StaleChangeLaws {
             "RPUSH LPOP RPUSH",
             "XADD",
             "PFADD",
-            "BF.ADD",
-            "text:absent",
-            "SETNX",
-            "SET:nx",
-            "SET:nx INCRBY",
-            "MSETNX",
-            "APPEND",
-            "APPEND APPEND");
+            "BF.ADD");
+
+    private static final List<String> STRING_WRITES =
+            List.of("text:absent", "SETNX", "SET:nx", "SET:nx INCRBY", "MSETNX", "APPEND", "APPEND APPEND");
 
     private record Sequence(String key, String past, String stored, String changes) {}
 
@@ -120,13 +116,13 @@ class StaleChangeLaws {
     void anEditOfAStringAtAStaleNodeUndoesNothing(String missed) {
         try (RaceCluster cluster = new RaceCluster(1)) {
             cluster.keepLease(C);
-            send(cluster, A, "key", "text:ttl", 0, TTL_NANOS);
+            send(cluster, A, "key", "number:ttl", 0, TTL_NANOS);
             cluster.run(10 * SECOND);
             cluster.disconnect(true);
             cluster.connectOnly(A, B);
             send(cluster, A, "key", missed, 1, TTL_NANOS);
             cluster.run(10 * SECOND);
-            send(cluster, C, "key", "APPEND APPEND", 3, TTL_NANOS);
+            send(cluster, C, "key", "INCRBY APPEND APPEND", 3, TTL_NANOS);
             Reading expected = cluster.client(missed.isEmpty() ? C : A).read("key", cluster.nanos());
 
             cluster.connectAll();
@@ -142,7 +138,7 @@ class StaleChangeLaws {
     /** Rate limiters and locks create their keys again and again, as they expire or are removed. */
     @ParameterizedTest
     @ValueSource(strings = {"SET:nx", "SET:nx INCRBY", "SET:nx INCRBY EXPIRE", "SETNX DEL", "APPEND EXPIRE", "add:ttl"})
-    void theLastOfTheValuesThatAStaleNodeCreatesInTurnRemains(String cycle) {
+    void valuesThatAStaleNodeCreatesInTurnLoseOnlyToMissedWrites(String cycle) {
         try (RaceCluster cluster = new RaceCluster(1)) {
             cluster.keepLease(C);
             cluster.run(10 * SECOND);
@@ -150,21 +146,31 @@ class StaleChangeLaws {
             cluster.run(300 * MILLI);
             cluster.disconnect(true);
             cluster.connectOnly(A, B);
-            List<String> keys = List.of("new", "used");
+            send(cluster, A, "stored", "number", 1, TTL_NANOS);
+            send(cluster, A, "removed", "del", 1, TTL_NANOS);
+            List<String> keys = List.of("new", "used", "stored");
             for (int round = 0; round < 4; round++) {
                 cluster.run(2 * SECOND);
                 keys.forEach(key -> send(cluster, C, key, cycle, 0, SHORT_TTL_NANOS));
             }
             cluster.run(2 * SECOND);
             keys.forEach(key -> send(cluster, C, key, "SET:nx INCRBY", 3, TTL_NANOS));
+            send(cluster, C, "removed", "SET:nx", 3, TTL_NANOS);
 
             cluster.connectAll();
-            cluster.run(70 * SECOND);
+            cluster.run(10 * SECOND);
+            String sum = cluster.client(B).command("INCR", "removed").text();
+            cluster.run(60 * SECOND);
 
             for (int node : List.of(A, B, C)) {
-                assertThat(keys)
-                        .map(key -> cluster.client(node).command("GET", key).text())
-                        .containsOnly("11000");
+                Client client = cluster.client(node);
+                assertThat(client.command("GET", "new").text()).isEqualTo("11000");
+                assertThat(client.command("GET", "used").text()).isEqualTo("11000");
+                assertThat(client.command("GET", "removed").text()).isEqualTo(sum);
+                // A removal or a touch also applies to the put that its node has missed.
+                if (!cycle.matches(".*(DEL|EXPIRE)")) {
+                    assertThat(client.command("GET", "stored").text()).isEqualTo("10");
+                }
             }
         }
     }
@@ -175,10 +181,11 @@ class StaleChangeLaws {
                 past.startsWith("put") && random.nextBoolean() ? "touch" : PUTS.get(random.nextInt(PUTS.size()));
         // JSON.SET would keep the short TTL, or meet another type.
         boolean isUnfit = stored.equals("JSON.SET") && past.contains(":ttl");
-        String changes = CHANGES.get(random.nextInt(CHANGES.size()));
-        // Once it is changed, a backdated put can end with a removal from the last seconds before the cut.
-        boolean mayEnd = changes.equals("SET:nx INCRBY") && stored.isEmpty() && past.matches("(?i).*del");
-        return new Sequence(key, past, isUnfit ? "" : stored, mayEnd ? "SET:nx" : changes);
+        List<String> choices = random.nextInt(3) == 0 ? STRING_WRITES : CHANGES;
+        String changes = choices.get(random.nextInt(choices.size()));
+        // A backdated string can end with a removal from the last seconds before the cut.
+        boolean mayEnd = STRING_WRITES.contains(changes) && stored.isEmpty() && past.matches("(?i).*del");
+        return new Sequence(key, mayEnd ? "" : past, isUnfit ? "" : stored, changes);
     }
 
     private static void send(RaceCluster cluster, int node, String key, String names, int position, long ttlNanos) {
