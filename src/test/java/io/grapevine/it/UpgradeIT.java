@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -455,6 +456,29 @@ class UpgradeIT {
         replace(0, false);
         assertThat(processes.process(0).output()).as("the file from before the rollback").contains("roster-outdated");
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+    }
+
+    @Test
+    void keysThatAnIsolatedNodeCreatesAfterTheirExpirySurviveBesideOlderNodes() throws IOException {
+        for (int node = 0; node < NODES; node++) {
+            start(node, node == 0);
+        }
+        processes.awaitReady(NODES);
+        List<String> keys = List.of("string", "counter");
+        try (Jedis old = redis(0); Jedis isolated = redis(2)) {
+            keys.forEach(key -> old.set(key, "7", SetParams.setParams().px(2_000)));
+            processes.awaitEqual(NODES);
+            call(2, "POST", "/v1/cluster/disconnect");
+            soon().until(() -> keys.stream().noneMatch(key -> old.exists(key) || isolated.exists(key)));
+            assertThat(isolated.set("string", "1", SetParams.setParams().nx())).isEqualTo("OK");
+            assertThat(isolated.incr("counter")).isOne();
+
+            call(2, "POST", "/v1/cluster/connect");
+            processes.awaitReady(NODES);
+            processes.awaitEqual(NODES);
+
+            assertThat(keys).map(old::get).containsExactly("1", "1");
+        }
     }
 
     @Test
