@@ -148,12 +148,14 @@ public final class DistantNodes implements AutoCloseable {
             from.close();
             return;
         }
+        // Once a stream runs, it may close both sockets. An exception here would end the accepting thread.
+        from.setTcpNoDelay(true);
+        to.setTcpNoDelay(true);
         passStream(node, from, to);
         passStream(node, to, from);
     }
 
-    private void passStream(int node, Socket from, Socket to) throws IOException {
-        to.setTcpNoDelay(true);
+    private void passStream(int node, Socket from, Socket to) {
         BlockingQueue<Late> late = new LinkedBlockingQueue<>(1_000);
         start("reads a stream", () -> {
             byte[] buffer = new byte[MAX_DATAGRAM_BYTES];
