@@ -74,7 +74,7 @@ final class NodeJvm {
         return command;
     }
 
-    /** Makes an archive for another version. That pays off after about ten starts. */
+    /** Makes an archive for another version. That pays off only if it starts many times. */
     static void prepare(List<String> version) {
         OTHER_ARCHIVES.put(version, archive(version));
     }

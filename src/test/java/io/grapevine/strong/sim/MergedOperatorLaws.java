@@ -63,7 +63,7 @@ final class MergedOperatorLaws {
         "12200262, a node turned ready by a timeout before it had merged its deferred conflicts",
         "13200440, a backdated list without a TTL took a touch from before its creation",
         "15200378, the model expected a change to replace the TTL that it keeps",
-        "15200491, the model took the value of a put for ended when only its first field was"
+        "15200491, the model treated a document as ended when only the field of its put was removed"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();

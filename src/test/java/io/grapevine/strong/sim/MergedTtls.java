@@ -140,7 +140,7 @@ final class MergedTtls {
         if (!later.knew(earlier) && !(isOfSameValue && history.isEarlier(earlier, later))) {
             return false;
         }
-        // A change keeps the TTL that was right for its value when all nodes had the later one.
+        // The later TTL had reached all nodes before this change, so the TTL that the change keeps accounts for it.
         if (later.convergedNanos < write.nanos
                 && kept.getOrDefault(write, new BitSet()).get(earlier.number)) {
             return false;
