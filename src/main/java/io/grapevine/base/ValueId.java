@@ -68,7 +68,7 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
 
     /** Whether a stale node may have created this value after the put had expired there. */
     public boolean isBackdatedBefore(ValueId put) {
-        return !isExclusive && beginnings.contains(put.began() - 1) && !expiredTtls.isEmpty();
+        return beginnings.contains(put.began() - 1) && (isExclusive || !expiredTtls.isEmpty());
     }
 
     public boolean ends(ValueId other) {

@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ public interface CopyObserver {
 
     /** A copy has become live, or has got another ttl. */
     void onLive(Entry copy);
+
+    /** A version has become live that expires before the one that its key had. */
+    void onTtlShortened(Now now, Entry before, Entry entry);
 
     /**
      * A copy or a plain value has ended. Another node may still change it.

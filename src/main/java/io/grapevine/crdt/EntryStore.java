@@ -230,6 +230,10 @@ final class EntryStore implements EntrySlots.Owner {
             onEnded(old, replaced, entry);
         }
         Entry before = old == null ? sibling(entry) : old;
+        if (before != null && copyObserver != null
+                && Deadlines.earlier(before.deadlineNanos(), entry.deadlineNanos()) != before.deadlineNanos()) {
+            copyObserver.onTtlShortened(now, before, entry);
+        }
         entry.setRecency(switch (entry.kind()) {
             // Messages, and replies that nobody reads any more, are evicted before all entries.
             case MESSAGE, REPLY -> Recency.LOWEST;

@@ -194,6 +194,8 @@ final class Siblings {
             if (replaced != null && !replaced.isEmptied() && replaced.deadlineNanos() == deadlineNanos) {
                 touch = Math.max(touch, replaced.touch());
                 same = replaced;
+                // The timestamp just before a put is reserved for its successor: ValueId.isBackdatedBefore.
+                clock.observe(replaced.timestamp() + 1);
             }
         }
         if (touch != 0 || same == null || !same.expires() && !isPutWithoutTtl) {

@@ -44,6 +44,9 @@ public final class EndedValues {
     /** Takes the place of a writer's first write in the ids of elements. */
     private static final long ELEMENT = -1;
 
+    /** The same in the ids of shortened TTLs. */
+    private static final long SHORTENED = -2;
+
     /** Past it, the oldest touch is forgotten, and a late change keeps the TTL that its node knew. */
     private static final int MAX_TOUCHES = 1_024;
 
@@ -174,6 +177,16 @@ public final class EndedValues {
                 version, (since, run, last) -> remove(ContentHash.of(version.keyHash(), since, run), last, since));
     }
 
+    /** Notes that a value may expire here before it does at the peers. */
+    void onTtlShortened(long keyHash, ValueId value) {
+        long id = ContentHash.of(keyHash, SHORTENED, 0);
+        removals.putValue(Kind.SUPERSEDED, id, value.began(), value.firstBegan() <= lostTimestamp);
+    }
+
+    boolean wasTtlShortened(long keyHash, ValueId value) {
+        return removals.get(Kind.SUPERSEDED, ContentHash.of(keyHash, SHORTENED, 0)) >= value.began();
+    }
+
     /** This node has lost a member, or has disconnected from all. That may have happened some seconds ago. */
     void onMemberLost(Now now) {
         lostTimestamp = map.hlc().at(now);
@@ -289,7 +302,7 @@ public final class EndedValues {
     }
 
     /** The timestamp up to which the writes of one writer to a key were removed; 0 if none is known to be. */
-    private long removedUntil(long keyHash, long since, long run) {
+    long removedUntil(long keyHash, long since, long run) {
         long ofRun = removals.get(Kind.VALUE, ContentHash.of(keyHash, WHOLE_RUN, run));
         return Math.max(removals.get(Kind.VALUE, ContentHash.of(keyHash, since, run)), ofRun >= since ? ofRun : 0);
     }

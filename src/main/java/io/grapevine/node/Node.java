@@ -103,11 +103,11 @@ public final class Node {
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         staleness = new StalenessCheck(parts, lifecycle);
         memory = parts.memoryGuard;
-        beginnings = new StaleBeginnings(parts.map, parts.replication.writes(), staleness, members, now);
+        beginnings = new StaleBeginnings(parts, staleness, members, now);
         map.typed().setBackdatesValues(beginnings::isStale);
         writes = new ClientWrites(parts, beginnings);
         typedWrites = new TypedWrites(parts, writes, beginnings);
-        upkeep = new TypedUpkeep(parts, parts.endedValues, typedWrites, settings.maxBytes(), now);
+        upkeep = new TypedUpkeep(parts, beginnings, typedWrites, settings.maxBytes(), now);
         retention = new RemovalRetention(parts, now);
         router = new MessageRouter(this, parts);
         if (settings.connect()) {

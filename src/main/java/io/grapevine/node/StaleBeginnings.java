@@ -31,6 +31,7 @@ final class StaleBeginnings {
 
     private final OrMap map;
     private final OutgoingWrites writes;
+    private final EndedValues endedValues;
     private final StalenessCheck staleness;
     private final ClusterMembers members;
 
@@ -41,9 +42,10 @@ final class StaleBeginnings {
     /** This node has all acknowledged puts up to this reading. */
     private Reading complete;
 
-    StaleBeginnings(OrMap map, OutgoingWrites writes, StalenessCheck staleness, ClusterMembers members, Now now) {
-        this.map = map;
-        this.writes = writes;
+    StaleBeginnings(NodeParts parts, StalenessCheck staleness, ClusterMembers members, Now now) {
+        this.map = parts.map;
+        this.writes = parts.replication.writes();
+        this.endedValues = parts.endedValues;
         this.staleness = staleness;
         this.members = members;
         newer = new Reading(BEFORE_ALL_WRITES, now.nanos());
@@ -59,6 +61,15 @@ final class StaleBeginnings {
         // An idle node has no lease, and can miss puts without knowing it.
         if (complete.nanos != older.nanos && !staleness.forAnswers(now).isStale()) {
             complete = older;
+        }
+    }
+
+    void onTtlShortened(Now now, Entry before, Entry entry) {
+        if (isStale(now)) {
+            ValueId value = map.values().idOf(entry);
+            if (value.isExclusive() && value.isSameValue(map.values().idOf(before))) {
+                endedValues.onTtlShortened(entry.keyHash(), value);
+            }
         }
     }
 
@@ -82,7 +93,7 @@ final class StaleBeginnings {
         }
         List<ValueId> expired = map.typed().expiredIds(now, key);
         if (!expired.isEmpty() && expired.get(0).began() > latest) {
-            if (canPrecede(expired.get(0), ended)) {
+            if (canPrecede(key, expired.get(0), ended)) {
                 return expired.get(0).began() - 1;
             }
             latest = expired.get(0).began();
@@ -102,22 +113,31 @@ final class StaleBeginnings {
                     && live.stream()
                             .allMatch(entry -> entry.timestamp() == began - 1
                                     && entry.origin().equals(map.self()));
-            if (isFree && canPrecede(expired.get(0), latest)) {
+            if (isFree && canPrecede(key, expired.get(0), latest)) {
                 return began - 1;
             }
             latest = Math.max(latest, began);
         }
         for (Entry replaced : live) {
-            // A put that keeps a TTL has to rank above that too.
-            latest = Math.max(
-                    latest, HybridClock.asFirstTtl(map.values().idOf(replaced).began()));
+            // A put that keeps a TTL has to rank above that too, and leave a timestamp free for its own successor.
+            long began = map.values().idOf(replaced).began();
+            latest = Math.max(latest, Math.max(HybridClock.asFirstTtl(began), began + 1));
         }
-        return Math.max(earliest(now), latest + 1);
+        long rank = Math.max(earliest(now), latest + 1);
+        // The string may become the first write of a counter, so it must not reuse the timestamp of a removed write.
+        long removed = endedValues.removedUntil(key.hash(), rank, map.self().low());
+        return Math.max(rank, removed + 1);
     }
 
-    /** A put has expired only here if another node has renewed it. Its successor then has to lose. */
-    private boolean canPrecede(ValueId expired, long ended) {
-        return expired.isExclusive() && expired.began() - 1 > ended && !hasOlderMember();
+    /**
+     * A put has expired only here if another node has renewed it. Its successor then has to lose. But a peer that has
+     * missed a shorter TTL would end the successor too, just before the put expires there.
+     */
+    private boolean canPrecede(Key key, ValueId expired, long ended) {
+        return expired.isExclusive()
+                && expired.began() - 1 > ended
+                && !endedValues.wasTtlShortened(key.hash(), expired)
+                && !hasOlderMember();
     }
 
     private long endedAtPeers(long endedUntil) {

@@ -17,12 +17,14 @@ final class TypedUpkeep implements CopyObserver {
 
     private final OrMap map;
     private final EndedValues endedValues;
+    private final StaleBeginnings beginnings;
     private final LateChanges lateChanges;
     private final ExpiredFields expiredFields;
 
-    TypedUpkeep(NodeParts parts, EndedValues endedValues, TypedWrites writes, long maxBytes, Now now) {
+    TypedUpkeep(NodeParts parts, StaleBeginnings beginnings, TypedWrites writes, long maxBytes, Now now) {
         this.map = parts.map;
-        this.endedValues = endedValues;
+        this.endedValues = parts.endedValues;
+        this.beginnings = beginnings;
         lateChanges = new LateChanges(map, endedValues, writes, parts.replication.writes());
         expiredFields = new ExpiredFields(parts, writes, now);
         parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
@@ -43,6 +45,11 @@ final class TypedUpkeep implements CopyObserver {
         } else {
             expiredFields.onLive(copy);
         }
+    }
+
+    @Override
+    public void onTtlShortened(Now now, Entry before, Entry entry) {
+        beginnings.onTtlShortened(now, before, entry);
     }
 
     @Override

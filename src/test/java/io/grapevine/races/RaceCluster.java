@@ -72,6 +72,11 @@ final class RaceCluster implements AutoCloseable {
         latencyNanos = oneWayNanos;
     }
 
+    /** As {@code POST /v1/cluster/connect} and {@code /disconnect} do. */
+    void setJoined(int node, boolean isJoined) {
+        members.get(node).driver.run(isJoined ? Node::connect : Node::disconnect);
+    }
+
     /** Makes a node hold a lease for the next minute, as a request does. */
     void keepLease(int node) {
         members.get(node).driver.run((core, now) -> core.staleness().onRequest(now));

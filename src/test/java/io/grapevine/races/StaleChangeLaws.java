@@ -9,9 +9,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.TestSize;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +66,14 @@ class StaleChangeLaws {
 
     private static final List<String> STRING_WRITES =
             List.of("text:absent", "SETNX", "SET:nx", "SET:nx INCRBY", "MSETNX", "APPEND", "APPEND APPEND");
+
+    /** Requests that can follow each other in any order. The first three of each list create the key. */
+    private static final List<List<String>> ONE_TYPE = Stream.of(
+                    "number number:ttl add:ttl number:keep APPEND SET:nx INCRBY touch EXPIRE persist del",
+                    "number number:ttl SET:nx APPEND APPEND EXPIRE EXPIRE",
+                    "put put:ttl patch:ttl put:keep patch patch touch touch del")
+            .map(names -> List.of(names.split(" ")))
+            .toList();
 
     private record Sequence(String key, String past, String stored, String changes) {}
 
@@ -172,6 +185,51 @@ class StaleChangeLaws {
                     assertThat(client.command("GET", "stored").text()).isEqualTo("10");
                 }
             }
+        }
+    }
+
+    /** The other nodes leave the keys alone, so the end of the partition must change nothing that C shows. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @ValueSource(longs = {3, 18})
+    void whatOnlyTheStaleNodeWritesRemains(long seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Map<String, String> histories = new TreeMap<>();
+        try (RaceCluster cluster = new RaceCluster(seed)) {
+            cluster.keepLease(C);
+            cluster.run(10 * SECOND);
+            for (int round = 0; round < 6; round++) {
+                for (int index = 0; index < KEY_COUNT; index++) {
+                    List<String> choices = ONE_TYPE.get(index % ONE_TYPE.size());
+                    String name = choices.get(random.nextInt(round == 0 ? 3 : choices.size()));
+                    long ttlSeconds = List.of(1L, 7L, 1_000L).get(random.nextInt(3));
+                    send(cluster, round == 0 ? A : C, index + "/", name, round % 3, ttlSeconds * SECOND);
+                    histories.merge(index + "/", name + "(" + ttlSeconds + ") ", String::concat);
+                }
+                cluster.run(300 * MILLI);
+                cluster.disconnect(true);
+                cluster.connectOnly(A, B);
+                if (seed % 2 == 0) {
+                    // This drops the delta queues, so that only a repair delivers the writes.
+                    cluster.setJoined(C, false);
+                }
+                // After the long pause, the expired entries have been freed.
+                cluster.run((round == 5 - seed / 2 % 6 ? 30 : 4) * SECOND);
+            }
+            cluster.run(4 * SECOND);
+            Map<String, Reading> expected = new TreeMap<>();
+            histories
+                    .keySet()
+                    .forEach(key -> expected.put(key, cluster.client(C).read(key, cluster.nanos())));
+            cluster.connectAll();
+            cluster.setJoined(C, true);
+            cluster.run(70 * SECOND);
+            Set<String> wrong = new TreeSet<>();
+            expected.forEach((key, shown) -> IntStream.of(A, B, C)
+                    .mapToObj(node -> cluster.client(node).read(key, cluster.nanos()))
+                    .filter(actual -> !isAbout(actual, shown))
+                    .forEach(actual -> wrong.add("\n" + histories.get(key) + shown + " ends as " + actual)));
+            assertThat(wrong).isEmpty();
         }
     }
 
