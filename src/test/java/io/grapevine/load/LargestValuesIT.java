@@ -3,6 +3,8 @@ package io.grapevine.load;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.config.MemoryPlan;
+import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.FastCrypto;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
@@ -111,6 +113,7 @@ final class LargestValuesIT {
     private NodeProcess start(Path directory, int index) {
         List<Integer> own = ports.subList(3 * index, 3 * index + 3);
         List<Integer> seeds = List.of(ports.get(2), ports.get(5), ports.get(8));
-        return Pods.start(LIMIT_BYTES, directory, Pods.config("pod" + index, LIMIT_BYTES, own, seeds), own.get(0));
+        ConfigText config = Pods.config("pod" + index, LIMIT_BYTES, own, seeds);
+        return Pods.start(LIMIT_BYTES, directory, config, own.get(0), FastCrypto.JVM_OPTIONS);
     }
 }

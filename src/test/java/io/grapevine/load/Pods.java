@@ -26,6 +26,10 @@ final class Pods {
     }
 
     static NodeProcess start(long limitBytes, Path directory, ConfigText config, int httpPort) {
+        return start(limitBytes, directory, config, httpPort, List.of());
+    }
+
+    static NodeProcess start(long limitBytes, Path directory, ConfigText config, int httpPort, List<String> options) {
         long heapBytes = MemoryPlan.heapBytes(limitBytes);
         List<String> jvm = new ArrayList<>(List.of(
                 "-Xms" + heapBytes,
@@ -35,6 +39,7 @@ final class Pods {
                 "-XX:ActiveProcessorCount=2",
                 "-XX:MarkSweepDeadRatio=0",
                 "-XX:+ExitOnOutOfMemoryError"));
+        jvm.addAll(options);
         jvm.addAll(NodeProcess.THIS_VERSION);
         NodeClient client = new NodeClient("http://127.0.0.1:" + httpPort);
         return NodeProcess.start(

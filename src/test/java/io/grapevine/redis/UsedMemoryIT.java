@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.FastCrypto;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
@@ -102,7 +103,9 @@ final class UsedMemoryIT {
                 .seeds(ports.subList(NODES, 2 * NODES)).maxBytes(MAX_BYTES);
         config.redis().put("port", ports.get(2 * NODES + node));
         // Otherwise a full collection leaves dead space, which the histogram counts as arrays.
-        List<String> program = Stream.concat(Stream.of("-Xmx" + HEAP_BYTES, "-XX:MarkSweepDeadRatio=0"), NodeProcess.THIS_VERSION.stream()).toList();
+        List<String> program = new ArrayList<>(List.of("-Xmx" + HEAP_BYTES, "-XX:MarkSweepDeadRatio=0"));
+        program.addAll(FastCrypto.JVM_OPTIONS);
+        program.addAll(NodeProcess.THIS_VERSION);
         nodes.add(NodeProcess.start(directory, List.of(), program, new NodeClient("http://127.0.0.1:" + ports.get(node)), Map.of(),
                 "run", config.in(directory).toString()));
     }

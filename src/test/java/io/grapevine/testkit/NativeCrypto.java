@@ -1,5 +1,7 @@
 package io.grapevine.testkit;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
 import java.security.Provider;
 import java.security.Security;
 import org.conscrypt.Conscrypt;
@@ -30,8 +32,14 @@ public final class NativeCrypto implements BeforeAllCallback {
     /** Changes something before the first test class only: a JVM has a provider once. */
     @Override
     public void beforeAll(ExtensionContext context) {
-        if (Conscrypt.isAvailable()) {
+        if (!hasSecondCompiler() && Conscrypt.isAvailable()) {
             Security.insertProviderAt(PROVIDER, 1);
         }
+    }
+
+    /** With its intrinsics, the JVM encrypts a datagram in less than half the time of a native call. */
+    private static boolean hasSecondCompiler() {
+        HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        return jvm == null || jvm.getVMOption("TieredStopAtLevel").getValue().equals("4");
     }
 }
