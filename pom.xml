@@ -868,7 +868,11 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <argLine>${tests.jvmOptions} -XX:TieredStopAtLevel=4</argLine>
+                  <!-- With its default inlining, the compiler would take over a third of the CPU time. -->
+                  <argLine>
+                    ${tests.jvmOptions} -XX:TieredStopAtLevel=4
+                    -XX:InlineSmallCode=500 -XX:FreqInlineSize=60 -XX:MaxInlineLevel=6
+                  </argLine>
                   <!-- Most simulations have one thread, and never wait. -->
                   <forkCount>1C</forkCount>
                   <includes combine.self="override">
