@@ -57,9 +57,6 @@ public final class OrMap implements KeyFactory {
         KNOWN
     }
 
-    /** The TTL of a put to a merged key that has none, and keeps it so. A concurrent touch then still counts. */
-    public static final long KEEP_NO_TTL = Long.MIN_VALUE;
-
     private final KeyedHash hash;
     private final int digestTag;
     private final RandomGenerator random;
@@ -206,9 +203,20 @@ public final class OrMap implements KeyFactory {
     // ---- put and remove
 
     /**
+     * The TTL argument of a put that keeps the TTL of a merged key, so that a concurrent touch still counts. An equal
+     * deadline does not say that, because the writes of a batch share one clock reading. The result is negative.
+     *
+     * @param leftNanos what the key has left; {@link VersionedEntry#FOREVER} if it has no TTL
+     */
+    public static long keptTtl(long leftNanos) {
+        return ~leftNanos;
+    }
+
+    /**
      * Writes an entry.
      *
-     * @param leftNanos the ttl, at least 1; {@link VersionedEntry#FOREVER} for an entry that does not expire
+     * @param leftNanos the ttl, at least 1; {@link VersionedEntry#FOREVER} for an entry that does not expire; or a
+     *     {@link #keptTtl}
      */
     public MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         entries.setNow(now);

@@ -66,7 +66,7 @@ final class OwnWrites {
 
     MapChange put(Now now, long keyHash, byte[] block, long leftNanos) {
         Entry rival = keys.firstWith(keyHash);
-        if (entries.hasExpired(keyHash) || rival != null && (!isReplacedAlone(now, rival, block) || keepsTtl(now, rival, leftNanos))) {
+        if (entries.hasExpired(keyHash) || rival != null && !isReplacedAlone(now, rival, block)) {
             return put(now, Key.of(hash, PlainBlock.key(block)), block, block, leftNanos, false, 0, List.of());
         }
         requireTtl(leftNanos);
@@ -81,10 +81,6 @@ final class OwnWrites {
                 && first.hasKey(block, EntryBlock.HEADER_BYTES, PlainBlock.keyEnd(block));
     }
 
-    private static boolean keepsTtl(Now now, Entry old, long leftNanos) {
-        return old.expires() && old.leftNanos(now.nanos()) == leftNanos;
-    }
-
     /** Writes the first entry of a key: {@link TypedEntries#isNew}. */
     MapChange create(Now now, long keyHash, byte[] block, long leftNanos) {
         requireTtl(leftNanos);
@@ -93,13 +89,14 @@ final class OwnWrites {
 
     /**
      * @param content the block, or one with a large value that has this head
+     * @param ttlNanos negative for a {@link OrMap#keptTtl}
      * @param rank the timestamp of the entry; 0 for the next one of the clock
      * @param kept the entries of the client's key that stay beside the new one
      */
     MapChange put(Now now, Key key, byte[] block, Object content, long ttlNanos, boolean complete, long rank,
             List<Entry> kept) {
-        boolean keepsNoTtl = ttlNanos == OrMap.KEEP_NO_TTL;
-        long leftNanos = keepsNoTtl ? VersionedEntry.FOREVER : ttlNanos;
+        boolean keepsTtl = ttlNanos < 0;
+        long leftNanos = keepsTtl ? ~ttlNanos : ttlNanos;
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         if (old != null) {
@@ -112,8 +109,8 @@ final class OwnWrites {
         }
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
         EntryKind kind = EntryBlock.kind(block);
-        boolean mayKeepTtl = kind == EntryKind.TYPED || deadlineNanos != VersionedEntry.FOREVER && (kind == EntryKind.PLAIN || kind == EntryKind.ESCAPED);
-        long touch = mayKeepTtl || keepsNoTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, keepsNoTtl) : 0;
+        boolean mayKeepTtl = kind == EntryKind.TYPED || keepsTtl;
+        long touch = mayKeepTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, keepsTtl) : 0;
         boolean hasUndatedTtl = kind == EntryKind.TYPED && touch == 0 && deadlineNanos == VersionedEntry.FOREVER;
         if (hasUndatedTtl && complete && showsNothing(old, others) && backdatesValues.test(now)) {
             // The lack of a TTL would date from the beginning, and lose to touches from before the value was created.
@@ -136,13 +133,13 @@ final class OwnWrites {
 
     /** See {@link OrMap#putBackdated}. */
     MapChange putBackdated(Now now, Key key, byte[] block, long ttlNanos, long rank) {
-        boolean keepsNoTtl = ttlNanos == OrMap.KEEP_NO_TTL;
-        long leftNanos = keepsNoTtl ? VersionedEntry.FOREVER : ttlNanos;
+        boolean keepsTtl = ttlNanos < 0;
+        long leftNanos = keepsTtl ? ~ttlNanos : ttlNanos;
         requireTtl(leftNanos);
         Entry old = entries.unexpired(now, keys.find(key));
         List<Entry> others = siblings.others(now, key);
         long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
-        long kept = siblings.keptTouch(clock, old, others, deadlineNanos, keepsNoTtl);
+        long kept = keepsTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, true) : 0;
         clock.observe(rank);
         long next = clock.tick(now);
         long touch = kept != 0 ? kept : clock.firstTtl(next);

@@ -183,10 +183,9 @@ final class Siblings {
      * the TTL was set.
      *
      * @param old null if there is none
-     * @param isPutWithoutTtl whether a put keeps the lack of a TTL. Changes need no touch to say so
+     * @param isPut whether a put keeps the TTL. Unlike a change, it needs a touch even to keep the lack of one
      */
-    long keptTouch(
-            HybridClock clock, @Nullable Entry old, List<Entry> others, long deadlineNanos, boolean isPutWithoutTtl) {
+    long keptTouch(HybridClock clock, @Nullable Entry old, List<Entry> others, long deadlineNanos, boolean isPut) {
         long touch = 0;
         Entry same = null;
         for (int i = -1; i < others.size(); i++) {
@@ -198,7 +197,7 @@ final class Siblings {
                 clock.observe(replaced.timestamp() + 1);
             }
         }
-        if (touch != 0 || same == null || !same.expires() && !isPutWithoutTtl) {
+        if (touch != 0 || same == null || !same.expires() && !isPut) {
             return touch;
         }
         return clock.firstTtl(Ttl.of(same).setAt(entries.values().idOf(same)));

@@ -67,7 +67,10 @@ public final class StagedEntries {
 
     /** Writes a staged entry in the place of all entries of its key. It gets a dot, and keeps its timestamp. */
     public MapChange write(Now now, Entry staged) {
+        long leftNanos = Math.max(1, staged.leftNanos(now.nanos()));
+        // The entry stands for several writes. They have kept the TTL if the key still has its deadline.
+        boolean mayKeepTtl = staged.expires() && staged.kind().isOfClients();
         return map.writes().put(now, Key.of(staged, staged.keyHash()), staged.head(), staged.content(),
-                Math.max(1, staged.leftNanos(now.nanos())), staged.isComplete(), staged.timestamp(), List.of());
+                mayKeepTtl ? OrMap.keptTtl(leftNanos) : leftNanos, staged.isComplete(), staged.timestamp(), List.of());
     }
 }

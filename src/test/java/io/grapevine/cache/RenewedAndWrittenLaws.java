@@ -243,7 +243,7 @@ final class RenewedAndWrittenLaws {
 
     /** As {@code SET KEEPTTL} and {@code APPEND} write. */
     private void putKeepingTtl(byte[] key, String value) {
-        away.atomically(() -> away.put(key, bytes(value), WriteOptions.ttl(requireNonNull(requireNonNull(away.peek(key, away.readNanos())).ttl()))));
+        away.put(key, bytes(value), WriteOptions.DEFAULT.keepingTtl());
     }
 
     @ParameterizedTest

@@ -43,15 +43,14 @@ final class SmallScopeMap {
 
     /** Returns null if the key is not in a state in which the operation does anything. */
     @Nullable SmallScopeOperation operate(SmallScope.Kind kind, int keyIndex) {
-        // A put with the very deadline of the old entry counts as keeping its TTL.
-        nanos++;
         Key key = keys.get(keyIndex);
         Entry old = map.peek(key, nanos);
         boolean hasTtl = old != null && old.expires();
         return switch (kind) {
             case PUT -> put(kind, key, VersionedEntry.FOREVER);
             case PUT_WITH_TTL -> put(kind, key, TTL_NANOS);
-            case PUT_KEEPING_TTL -> hasTtl ? put(kind, key, requireNonNull(old).leftNanos(nanos)) : null;
+            case PUT_KEEPING_TTL ->
+                hasTtl ? put(kind, key, OrMap.keptTtl(requireNonNull(old).leftNanos(nanos))) : null;
             case TOUCH -> old != null ? touch(kind, old, TTL_NANOS) : null;
             case PERSIST -> hasTtl ? touch(kind, requireNonNull(old), VersionedEntry.FOREVER) : null;
             case REMOVE -> {

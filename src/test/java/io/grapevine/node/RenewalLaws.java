@@ -258,7 +258,8 @@ final class RenewalLaws {
     private static void putKeepingTtl(Member member, String key, String value) {
         member.input((node, now) -> {
             Key resolved = node.map().key(key.getBytes(UTF_8));
-            node.writes().put(now, resolved, "text/plain", value.getBytes(UTF_8), Objects.requireNonNull(node.map().peek(resolved, now.nanos())).leftNanos(now.nanos()));
+            long leftNanos = Objects.requireNonNull(node.map().peek(resolved, now.nanos())).leftNanos(now.nanos());
+            node.writes().put(now, resolved, "text/plain", value.getBytes(UTF_8), OrMap.keptTtl(leftNanos));
         });
     }
 
