@@ -3,6 +3,7 @@ package io.grapevine.node;
 import com.google.common.base.Suppliers;
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Version;
@@ -93,14 +94,14 @@ final class LateChanges {
         }
     }
 
-    /** A version of a value that merges has arrived from another node, and is live. */
-    void afterMerge(Now now, Entry arrived) {
-        EndedValues.Touch touch = ended.removedTouch(arrived.keyHash());
-        if (touch != null && !arrived.isEmptied()) {
-            ValueId id = map.values().idOf(arrived);
-            if (id.endsByTouchOf(touch.value(), touch.timestamp()) && arrived.ttlSetAt(id) < touch.timestamp()) {
-                outgoing.retouch(now, arrived, touch.timestamp(), touch.deadlineNanos());
-            }
+    /** A version of a value that merges has arrived from another node, live or expired. */
+    void afterMerge(Now now, Entry merged) {
+        Dot dot = merged.dot();
+        boolean isExpired = !merged.isLive();
+        applyRemovedTouch(now, merged, isExpired);
+        Entry arrived = isExpired ? map.dots().entry(dot) : merged;
+        if (arrived == null || isExpired && !arrived.isLive()) {
+            return;
         }
         List<Entry> versions = map.copies(arrived, now.nanos());
         List<Entry> before = beforeArrival;
@@ -112,6 +113,27 @@ final class LateChanges {
                     : before.stream().filter(arrived::isSameType).toList();
             correct(now, map.keyAt(arrived.address()), TypedCopies.mergeIfReadable(checked));
         }
+    }
+
+    /** Gives a version the last touch of its collection, if that was removed or emptied before the version arrived. */
+    private void applyRemovedTouch(Now now, Entry arrived, boolean isExpired) {
+        EndedValues.Touch touch = ended.removedTouch(arrived.keyHash());
+        if (touch == null || arrived.isEmptied()) {
+            return;
+        }
+        ValueId id = map.values().idOf(arrived);
+        if (!id.endsByTouchOf(touch.value(), touch.timestamp()) || arrived.ttlSetAt(id) >= touch.timestamp()) {
+            return;
+        }
+        if (isExpired) {
+            long leftNanos = VersionedEntry.nanosUntil(touch.deadlineNanos(), now.nanos());
+            // Without the record of the removed elements, the renewal would bring them back too.
+            if (leftNanos <= 0 || !ended.hasRemovedWrites(arrived.keyHash(), arrived, List.of())) {
+                return;
+            }
+            beforeMerge(now, arrived.version(touch.timestamp(), leftNanos));
+        }
+        outgoing.retouch(now, arrived, touch.timestamp(), touch.deadlineNanos());
     }
 
     /** As {@link io.grapevine.crdt.CopyObserver#onEndedBesideOthers}. */

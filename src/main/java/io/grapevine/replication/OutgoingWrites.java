@@ -227,7 +227,7 @@ public final class OutgoingWrites {
         replication.replies().onOwnChange(now);
     }
 
-    /** Sets who hears of versions of values that merge when they have arrived. It may write. */
+    /** Sets who hears of versions of values that merge when they have arrived, live or expired. It may write. */
     public void setMergedListener(BiConsumer<Now, Entry> listener) {
         mergedListener = listener;
     }
@@ -272,17 +272,19 @@ public final class OutgoingWrites {
             cancel(now, arrived);
             return true;
         }
-        if (map.dots().state(arrived.dot()) != OrMap.State.LIVE) {
-            return false;
+        boolean isLive = map.dots().state(arrived.dot()) == OrMap.State.LIVE;
+        if (isLive) {
+            spared.onLive(now, arrived, arrived.timestamp());
         }
-        spared.onLive(now, arrived, arrived.timestamp());
         if (arrived.kind() == EntryKind.TYPED) {
             Entry version = map.dots().entry(arrived.dot());
             if (version != null) {
                 mergedListener.accept(now, version);
             }
         }
-        late.applyTouch(now, arrived, this);
+        if (isLive) {
+            late.applyTouch(now, arrived, this);
+        }
         return false;
     }
 

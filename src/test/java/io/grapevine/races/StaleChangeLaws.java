@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -137,14 +138,63 @@ class StaleChangeLaws {
             cluster.run(10 * SECOND);
             send(cluster, C, "key", "INCRBY APPEND APPEND", 3, TTL_NANOS);
             Reading expected = cluster.client(missed.isEmpty() ? C : A).read("key", cluster.nanos());
+            healAndExpect(cluster, expected);
+        }
+    }
 
-            cluster.connectAll();
-            cluster.run(70 * SECOND);
-
-            for (int node : List.of(A, B, C)) {
-                assertThat(cluster.client(node).read("key", cluster.nanos()))
-                        .matches(actual -> isAbout(actual, expected), expected.toString());
+    /** The element expires at C by the old TTL before the partition ends, but the majority has renewed its key. */
+    @ParameterizedTest
+    @CsvSource({
+        "SADD:s, EXPIRE SREM, SADD",
+        "SADD:s, PERSIST SREM, SADD",
+        "SADD:s, EXPIRE DEL, SADD",
+        "HSET:s, EXPIRE HDEL, HSET",
+        "ZADD:s, EXPIRE ZREM, ZADD",
+        "RPUSH, EXPIRE LPOP, RPUSH"
+    })
+    void aRenewalCountsForAnExpiredElementOfAnEmptiedCollection(String first, String emptying, String addition) {
+        for (long cutSeconds : List.of(10L, 100L)) {
+            try (RaceCluster cluster = new RaceCluster(1)) {
+                cluster.keepLease(C);
+                cluster.run(10 * SECOND);
+                send(cluster, A, "key", first + " EXPIRE", 0, 5 * SECOND);
+                cluster.run(300 * MILLI);
+                cluster.disconnect(true);
+                cluster.connectOnly(A, B);
+                send(cluster, A, "key", emptying, 1, TTL_NANOS);
+                send(cluster, A, "expected", addition + " " + emptying.split(" ")[0], 3, TTL_NANOS);
+                cluster.run(2 * SECOND);
+                send(cluster, C, "key", addition, 3, TTL_NANOS);
+                cluster.run(cutSeconds * SECOND);
+                Reading expected = cluster.client(A).read("expected", cluster.nanos());
+                healAndExpect(cluster, expected);
             }
+        }
+    }
+
+    /** The writes of a batch or a pipeline share one clock reading, so equal TTLs give them equal deadlines. */
+    @ParameterizedTest
+    @ValueSource(strings = {"put:ttl put:ttl", "SETEX SETEX", "del patch:ttl put:ttl"})
+    void aPutSetsItsTtlEvenIfTheKeyHasThatDeadlineAlready(String batch) {
+        try (RaceCluster cluster = new RaceCluster(1)) {
+            cluster.keepLease(C);
+            send(cluster, A, "key", "put", 0, TTL_NANOS);
+            cluster.run(10 * SECOND);
+            cluster.disconnect(true);
+            cluster.connectOnly(A, B);
+            send(cluster, A, "key", batch, 1, TTL_NANOS);
+            cluster.run(2 * SECOND);
+            send(cluster, C, "key", "patch:ttl", 4, 30 * SECOND);
+            healAndExpect(cluster, cluster.client(A).read("key", cluster.nanos()));
+        }
+    }
+
+    private static void healAndExpect(RaceCluster cluster, Reading expected) {
+        cluster.connectAll();
+        cluster.run(70 * SECOND);
+        for (int node : List.of(A, B, C)) {
+            assertThat(cluster.client(node).read("key", cluster.nanos()))
+                    .matches(actual -> isAbout(actual, expected), expected.toString());
         }
     }
 

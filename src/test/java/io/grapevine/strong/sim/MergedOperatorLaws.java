@@ -63,7 +63,9 @@ final class MergedOperatorLaws {
         "12200262, a node turned ready by a timeout before it had merged its deferred conflicts",
         "13200440, a backdated list without a TTL took a touch from before its creation",
         "15200378, the model expected a change to replace the TTL that it keeps",
-        "15200491, the model treated a document as ended when only the field of its put was removed"
+        "15200491, the model treated a document as ended when only the field of its put was removed",
+        "17200272, an expired element missed the renewal of its emptied set, and got it from an old snapshot",
+        "17200305, a put counted as keeping a TTL because it had set the same deadline"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
