@@ -134,7 +134,7 @@ final class RosterLaws {
 
     @Test
     void twoSidesAreNeverBothAMajority() {
-        for (int seed : TestSize.seeds(0, TestSize.of(60, 300, 20_000))) {
+        for (int seed : TestSize.seeds(0, TestSize.of(300, 20_000))) {
             Cluster cluster = new Cluster(seed);
             for (int step = 0; step < STEPS; step++) {
                 cluster.step();
