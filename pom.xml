@@ -91,13 +91,10 @@
       **/EvictionTest.java,
       **/FullDisk*Test.java,
       **/HttpAllocationLaws.java,
-      **/LargeClustersLaws.java,
       **/LintTest.java,
       **/Maintenance*.java,
       **/MutantsLaws.java,
       **/*MutationLaws.java,
-      **/RareFaultsScenario.java,
-      **/RunStatsScenario.java,
       **/TransferRateTest.java
     </tests.long>
     <!-- Simulations that run for minutes in CI. With -Dall, they get JVMs with the second compiler, which makes them
@@ -112,12 +109,19 @@
       **/strong/sim/*Scenario.java,
       **/ChaosLaws.java,
       **/HitRatesLaws.java,
+      **/LargeClustersLaws.java,
       **/OldValuesLaws.java,
+      **/RareFaultsScenario.java,
       **/RegionsLaws.java,
       **/RemovedValuesLaws.java,
       **/RosterLaws.java,
+      **/RunStatsScenario.java,
       **/TypedValueLaws.java
     </tests.optimized>
+    <!-- .ci/run sets these three, because it runs the simulations in the time that the other tests leave idle. -->
+    <tests.optimized.skip>${skipTests}</tests.optimized.skip>
+    <tests.unitForks>2C</tests.unitForks>
+    <tests.integrationForks>4</tests.integrationForks>
     <skipTests>false</skipTests>
     <deb.skip>true</deb.skip>
     <!-- Failsafe does not look at -DskipTests by itself. -->
@@ -544,7 +548,7 @@
           <argLine>${tests.jvmOptions}</argLine>
           <excludedGroups>${tests.excludedTags}</excludedGroups>
           <!-- Some tests wait for real time, so there are more JVMs than cores. -->
-          <forkCount>2C</forkCount>
+          <forkCount>${tests.unitForks}</forkCount>
           <!-- So the simulator and the tests of the Redis port, which take longest, do not come last. -->
           <runOrder>reversealphabetical</runOrder>
           <includes>
@@ -868,6 +872,9 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
+                  <skipTests>${tests.optimized.skip}</skipTests>
+                  <!-- Surefire deletes this directory at its end, and the unit tests may run at the same time. -->
+                  <tempDir>surefire-optimized</tempDir>
                   <!-- With its default inlining, the compiler would take over a third of the CPU time. -->
                   <argLine>
                     ${tests.jvmOptions} -XX:TieredStopAtLevel=4
@@ -890,7 +897,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <!-- More would only make each other time out: four keep two cores busy. -->
-              <forkCount>4</forkCount>
+              <forkCount>${tests.integrationForks}</forkCount>
             </configuration>
           </plugin>
           <!-- Programs of others, built against what is installed. IntegrationsIT runs them beside the other tests. -->
@@ -1179,7 +1186,7 @@
                 <testInclude>main/java/**/*.java</testInclude>
                 <testInclude>test/java/**/*.java</testInclude>
               </testIncludes>
-              <!-- A process of its own gets the options that Error Prone needs. The quick compiler suits its short life. -->
+              <!-- A process of its own gets the options that Error Prone needs. -->
               <fork>true</fork>
               <executable>${java.home}/bin/javac</executable>
               <annotationProcessorPaths>
@@ -1197,7 +1204,10 @@
               <compilerArgs combine.children="append">
                 <!-- Only here, because newer compilers have newer warnings. -->
                 <arg>-Werror</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <!-- With less inlining, the second compiler saves a fifth of the CPU time. -->
+                <arg>-J-XX:InlineSmallCode=500</arg>
+                <arg>-J-XX:FreqInlineSize=60</arg>
+                <arg>-J-XX:MaxInlineLevel=6</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms1g</arg>
                 <arg>-J-Xmn700m</arg>

@@ -42,4 +42,4 @@ jobs:
           name: test-reports
           path: |
             target/*-reports
-            target/lint.log
+            target/*.log

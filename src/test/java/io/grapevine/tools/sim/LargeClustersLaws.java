@@ -2,11 +2,13 @@ package io.grapevine.tools.sim;
 
 import static io.grapevine.tools.sim.ChaosLaws.holds;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Does the same as {@link ChaosLaws} with clusters of hundreds of nodes, {@code -Dgrapevine.chaos.nodes} at most. */
+@Slow
 final class LargeClustersLaws {
 
     /** Number of nodes in the largest cluster; set another with {@code -Dgrapevine.chaos.nodes}. The time grows faster than the number. */

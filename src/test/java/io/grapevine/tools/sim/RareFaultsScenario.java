@@ -2,10 +2,12 @@ package io.grapevine.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import org.junit.jupiter.api.Test;
 
 /** Runs one kind of rare fault at a time, often enough to have an effect. */
+@Slow
 final class RareFaultsScenario {
 
     private static final long SECOND = 1_000_000_000L;

@@ -2,6 +2,7 @@ package io.grapevine.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks the figures of docs/contributing/BENCHMARKS.md for hops, copies, idle traffic and failure detection. The runs are
  * deterministic.
  */
+@Slow
 final class RunStatsScenario {
 
     private static final long SECOND = 1_000_000_000L;
