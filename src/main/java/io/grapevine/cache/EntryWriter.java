@@ -60,7 +60,8 @@ final class EntryWriter {
         if (options.local()) {
             return node.writes().putLocal(now, key, options.contentType(), value, ttlNanos);
         }
-        boolean keepsTtl = options.ttlNanos() == WriteOptions.KEEP_TTL && !map.isStrong(key) && !node.staging().isOpen();
+        boolean keepsTtl = options.ttlNanos() == WriteOptions.KEEP_TTL
+                && !map.isStrong(key) && !node.staging().isOpen();
         long leftNanos = keepsTtl ? OrMap.keptTtl(ttlNanos) : ttlNanos;
         if (mustBackdate(node, now, old, options) && !map.isStrong(key)) {
             return node.writes().putBackdated(now, key, options.contentType(), value, leftNanos);
