@@ -52,8 +52,8 @@ final class NodeJvm {
     /**
      * Returns the start of a command.
      *
-     * @param version what tells java which program to run: {@code -jar} or {@code -cp}, and a path that begins with a jar. Another one than that of
-     *     this version has an archive only after {@link #prepare}
+     * @param version any JVM options, then {@code -jar} or {@code -cp}, and a path that begins with a jar. The jar of
+     *     another version has an archive only after {@link #prepare}
      */
     static List<String> command(List<String> version) {
         String options = System.getProperty("grapevine.jvmOptions");
@@ -62,7 +62,7 @@ final class NodeJvm {
             command.addAll(List.of(options.split(" ")));
         } else {
             command.addAll(quickStart());
-            if (JAR.equals(Path.of(version.get(1).split(File.pathSeparator)[0]))) {
+            if (version.stream().anyMatch(argument -> argument.startsWith(JAR.toString()))) {
                 command.addAll(Archive.OPTIONS);
             } else if (OTHER_ARCHIVES.containsKey(version)) {
                 command.addAll(OTHER_ARCHIVES.get(version));
@@ -125,7 +125,9 @@ final class NodeJvm {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            return List.of((MAJOR >= WITH_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive, silence());
+            // At another address, the JVM would have to copy the archive and change all pointers in it.
+            return List.of((MAJOR >= WITH_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive, silence(),
+                    "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
         });
     }
 
