@@ -125,7 +125,7 @@ final class NodeJvm {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            // At another address, the JVM would have to copy the archive and change all pointers in it.
+            // Mode 0 maps the archive at its preferred address, which saves relocating its pointers at each start.
             return List.of((MAJOR >= WITH_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive, silence(),
                     "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
         });
