@@ -7,8 +7,8 @@ import java.security.MessageDigest;
 /**
  * Identifies a write that a client may send several times, and that has to happen once.
  *
- * <p>Release 36400ec5 knows only the first three fields, and a retry may cross its nodes. So the hash covers the
- * caller's name as it does there, and the identity, which tells callers with the same name apart, travels beside it.
+ * <p>Raft logs and snapshots store the hash, so it has to stay the same in all releases. It covers the caller's name.
+ * The identity, which tells callers with the same name apart, travels beside it.
  *
  * @param high the first half of a hash of the caller's name and the key that it chose
  * @param low the second half
@@ -18,7 +18,7 @@ import java.security.MessageDigest;
  */
 public record IdempotencyKey(long high, long low, long fingerprint, long identity, boolean isOfBatch) {
 
-    /** The identity of a key that has passed through a node of release 36400ec5. It matches every caller. */
+    /** The identity of a key from the files of release 36400ec5. It matches every caller. */
     public static final long UNKNOWN_IDENTITY = 0;
 
     /** @param name of the caller; empty if it has none */

@@ -45,8 +45,8 @@ public interface LargeValue {
     byte @Nullable [] changesSince(LargeValue earlier, int mostBytes);
 
     /**
-     * As {@link #changesSince}, in a form that is short even if the changed parts are long. Build 36400ec5 cannot read
-     * it. Returns null also if that form has no advantage.
+     * As {@link #changesSince}, in a form that is short even if the changed parts are long. Returns null also if that
+     * form has no advantage.
      */
     byte @Nullable [] patchSince(LargeValue earlier, int mostBytes);
 

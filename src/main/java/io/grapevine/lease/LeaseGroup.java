@@ -4,7 +4,6 @@ import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
@@ -66,9 +65,7 @@ final class LeaseGroup {
                 .toList();
         isSupported = membership.connected()
                 && !seats.isComplete(name -> false)
-                && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS
-                && self.can(MemberTraits.LEASES)
-                && all.stream().allMatch(peer -> peer.traits() == null || peer.can(MemberTraits.LEASES));
+                && Math.max(seats.names().size(), peers.size() + 1) <= ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS;
         isAlone = all.isEmpty() && allSeats.isMajority(self.name()::equals);
 
         boolean hasChanged = !seats.hasVotesOf(before);
@@ -79,7 +76,7 @@ final class LeaseGroup {
         return hasChanged;
     }
 
-    /** False in a region without seats or without synchronous writes, and beside nodes of the previous release. */
+    /** False in a region without seats or without synchronous writes. */
     boolean isSupported() {
         return isSupported;
     }

@@ -103,7 +103,7 @@ public final class Node {
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         staleness = new StalenessCheck(parts, lifecycle);
         memory = parts.memoryGuard;
-        beginnings = new StaleBeginnings(parts, staleness, members, now);
+        beginnings = new StaleBeginnings(parts, staleness, now);
         map.typed().setBackdatesValues(beginnings::isStale);
         writes = new ClientWrites(parts, beginnings);
         typedWrites = new TypedWrites(parts, writes, beginnings);

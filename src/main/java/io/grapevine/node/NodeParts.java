@@ -76,17 +76,14 @@ final class NodeParts {
         replication.setRoundTrips(membership::roundTripNanos);
         roster = new RosterKeeper(settings.roster(), membership, map, new RosterLink(this), now);
         replication.expiry().setRosterCheck(roster.view()::isCurrent);
-        replication.gossip().setMissesMember(replication.expiry()::isAnyAbsent);
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.RELAYS) ? member.region() : null;
         });
-        replication.setReadsStablePatches(peer -> can(peer, MemberTraits.STABLE_PATCHES));
         outbound = new DatagramPacker(codec, settings.maxDatagramBytes(), map, membership, replication, clock,
                 roster, transfers, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
         replication.replies().setPermit(lease);
-        replication.writes().setReadsKeyDeaths(peer -> can(peer, MemberTraits.LEASES));
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);
@@ -97,10 +94,5 @@ final class NodeParts {
         long capabilities = settings.voterBits() | (MemberTraits.region(settings.labels()) == null ? 0 : MemberTraits.RELAYS) | settings.capabilities();
         return new MemberRecord(settings.name(), origin, now.wallMillis(), settings.advertised(), settings.http(), 1, false,
                 settings.connect() ? MemberState.ALIVE : MemberState.LEFT, null, new MemberTraits(capabilities, settings.labels()));
-    }
-
-    private boolean can(Origin peer, long capability) {
-        MemberRecord member = membership.member(peer);
-        return member != null && member.can(capability);
     }
 }

@@ -7,7 +7,6 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.RemovalsMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
@@ -178,7 +177,6 @@ final class RemovalTransfers {
     private void chooseTargets(Now now) {
         Origin self = membership.self().origin();
         List<Origin> peers = membership.peers().stream()
-                .filter(peer -> peer.traits() == null || peer.can(MemberTraits.REMOVALS))
                 .map(MemberRecord::origin)
                 .sorted(self.ring())
                 .toList();

@@ -1,6 +1,5 @@
 package io.grapevine.node;
 
-import io.grapevine.base.Origin;
 import io.grapevine.roster.RosterHost;
 import io.grapevine.roster.RosterView;
 import java.util.List;
@@ -22,11 +21,6 @@ final class RosterLink implements RosterHost {
     @Override
     public boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough) {
         return parts.replication.contact().hasComparedSince(nanos, isEnough);
-    }
-
-    @Override
-    public boolean missesMember(Origin peer) {
-        return parts.replication.contact().missesMember(peer);
     }
 
     @Override

@@ -5,11 +5,9 @@ import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.HybridClock;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.OutgoingWrites;
 import io.grapevine.store.block.Key;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Backdates the values that changes create on a stale node. Such a node may find a key missing only because it lacks a
@@ -33,7 +31,6 @@ final class StaleBeginnings {
     private final OutgoingWrites writes;
     private final EndedValues endedValues;
     private final StalenessCheck staleness;
-    private final ClusterMembers members;
 
     /** The clock is read once in each margin, because no duration can be subtracted from one that may have jumped. */
     private Reading newer;
@@ -42,12 +39,11 @@ final class StaleBeginnings {
     /** This node has all acknowledged puts up to this reading. */
     private Reading complete;
 
-    StaleBeginnings(NodeParts parts, StalenessCheck staleness, ClusterMembers members, Now now) {
+    StaleBeginnings(NodeParts parts, StalenessCheck staleness, Now now) {
         this.map = parts.map;
         this.writes = parts.replication.writes();
         this.endedValues = parts.endedValues;
         this.staleness = staleness;
-        this.members = members;
         newer = new Reading(BEFORE_ALL_WRITES, now.nanos());
         older = newer;
         complete = newer;
@@ -86,7 +82,7 @@ final class StaleBeginnings {
         if (!isStale(now)) {
             return timestamp;
         }
-        long ended = Math.max(endedAtPeers(endedUntil), writes.lastRemoval(key) - 1);
+        long ended = Math.max(endedUntil, writes.lastRemoval(key) - 1);
         long latest = ended;
         for (Entry tombstone : map.siblings(key, now.nanos())) {
             latest = Math.max(latest, map.values().idOf(tombstone).began());
@@ -103,7 +99,7 @@ final class StaleBeginnings {
 
     /** The same for a put that depends on what the stale node shows. A string is named by its timestamp alone. */
     long rankOfPut(Now now, Key key, long endedUntil) {
-        long latest = Math.max(endedAtPeers(endedUntil), writes.lastRemoval(key));
+        long latest = Math.max(endedUntil, writes.lastRemoval(key));
         List<Entry> live = map.siblings(key, now.nanos());
         List<ValueId> expired = map.typed().expiredIds(now, key);
         if (!expired.isEmpty()) {
@@ -136,18 +132,7 @@ final class StaleBeginnings {
     private boolean canPrecede(Key key, ValueId expired, long ended) {
         return expired.isExclusive()
                 && expired.began() - 1 > ended
-                && !endedValues.wasTtlShortened(key.hash(), expired)
-                && !hasOlderMember();
-    }
-
-    private long endedAtPeers(long endedUntil) {
-        return endedUntil > 0 && hasOlderMember() ? endedUntil + 1 : endedUntil;
-    }
-
-    /** The previous release leaves no timestamp free before an expired put: {@link ValueId#predecessorsUntil}. */
-    private boolean hasOlderMember() {
-        return Stream.concat(members.living().stream(), members.unreachable().stream())
-                .anyMatch(member -> member.traits() != null && !member.can(MemberTraits.REMOVALS));
+                && !endedValues.wasTtlShortened(key.hash(), expired);
     }
 
     /** One step for each margin puts a value after its predecessors that this node has forgotten. */

@@ -12,8 +12,8 @@ import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
 
 /**
- * Estimates a node's {@link Staleness} from silence, where there is no lease: in large regions, beside the previous
- * release, and for the monitoring of an idle node. It sends nothing, and guarantees nothing.
+ * Estimates a node's {@link Staleness} from silence, where there is no lease: in large regions, and for the monitoring
+ * of an idle node. It sends nothing, and guarantees nothing.
  *
  * <p>A node is isolated if it is in {@linkplain PeerContact contact} with no majority of the roster, or if no peer at
  * all has sent it anything while a probe timed out. The second rule finds a cut within 1.5 s by default, also if the

@@ -27,7 +27,7 @@ import java.util.List;
  * <h2>The messages</h2>
  *
  * <ul>
- * <li>32: {@code GOSSIP}: {@code u8}: 1 busy, 2 ready, 4 full, 8 misses a member, 16 skips the receiver;
+ * <li>32: {@code GOSSIP}: {@code u8}: 1 busy, 2 ready, 4 full, 8 ignored, 16 skips the receiver;
  *     digest {@code u64}; hash of the member table {@code u32}; bytes of live entries
  *     {@code count}; wall clock {@code count}, milliseconds since 1970; how many dots the sender has seen, of all origins, modulo 2^63, {@code
  *     count}; in version 3 a tag of the digests, {@code u32}: 0 for none, else equal on nodes with the same {@code gossip.salt}. Digests with
@@ -51,7 +51,8 @@ final class DigestCodec {
     private static final int BUSY_BIT = 1;
     private static final int READY_BIT = 2;
     private static final int FULL_BIT = 4;
-    private static final int MISSES_MEMBER_BIT = 8;
+    /** Release 1dbdba4e sets it while a member is absent. */
+    private static final int IGNORED_BIT = 8;
     private static final int SKIPS_RECEIVER_BIT = 16;
     /** Shares a byte with the depth. */
     private static final int ALL_BIT = 0x80;
@@ -62,7 +63,6 @@ final class DigestCodec {
         out.u8((gossip.busy() ? BUSY_BIT : 0)
                 | (gossip.ready() ? READY_BIT : 0)
                 | (gossip.full() ? FULL_BIT : 0)
-                | (gossip.missesMember() ? MISSES_MEMBER_BIT : 0)
                 | (gossip.skipsReceiver() ? SKIPS_RECEIVER_BIT : 0));
         out.fixed64(gossip.digest());
         out.fixed32(gossip.membersHash());
@@ -76,7 +76,7 @@ final class DigestCodec {
 
     static Gossip gossip(ByteReader in) throws MalformedDatagramException {
         int flags = in.u8();
-        if ((flags & ~(BUSY_BIT | READY_BIT | FULL_BIT | MISSES_MEMBER_BIT | SKIPS_RECEIVER_BIT)) != 0) {
+        if ((flags & ~(BUSY_BIT | READY_BIT | FULL_BIT | IGNORED_BIT | SKIPS_RECEIVER_BIT)) != 0) {
             throw in.malformed("unknown bits in gossip");
         }
         long digest = in.fixed64();
@@ -89,7 +89,7 @@ final class DigestCodec {
         boolean ready = (flags & READY_BIT) != 0;
         boolean full = (flags & FULL_BIT) != 0;
         return new Gossip(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag,
-                (flags & MISSES_MEMBER_BIT) != 0, (flags & SKIPS_RECEIVER_BIT) != 0);
+                (flags & SKIPS_RECEIVER_BIT) != 0);
     }
 
     /** Selects origins: by depth, a prefix of 5 bits per step of depth, and whether to include origins without live entries. */

@@ -57,10 +57,10 @@ import java.util.List;
  * <li>7: part: of an entry of at most 65,536 bytes that does not fit into a datagram. {@code dot}; {@code clock} and time left, as in {@code
  *     version}; block length; where the part begins in the block, varint; a varint length and bytes; hops; killed {@code dot list}, only in the
  *     first part
- * <li>8: deaths of a key, only for members that grant leases: as 2; {@code u64} hash of the key; the {@code clock}
+ * <li>8: deaths of a key: as 2; {@code u64} hash of the key; the {@code clock}
  *     before which its other versions end too
- * <li>9: stable patch: as 4, for a block of at most 1 MiB, with the steps of {@code types/StablePatch.java}. Only for
- *     members with the capability 2^51, whose edits may also have the changes of {@code types/PatchedChanges.java}
+ * <li>9: stable patch: as 4, for a block of at most 1 MiB, with the steps of {@code types/StablePatch.java}.
+ *     Edits may also have the changes of {@code types/PatchedChanges.java}
  * </ul>
  */
 final class ItemCodec {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <li>2^40: reads framed messages about strong keys
  * <li>2^41: reads deltas from a TCP stream
  * <li>2^44: ranks versions by the beginnings of their values, and reads all flags of {@link ReplicationMessage.Gossip}
+ * <li>2^46, 2^48, 2^49: gossips a roster, grants freshness leases, and reads a {@link RemovalsMessage}
  * <li>2^51: reads stable patches, also in edits
  * <li>2^58: its clock follows that of others
  * <li>2^59: gives two values that one run has begun under the same key separate TTLs
@@ -47,25 +48,18 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
     /**
-     * What each node of build 36400ec5 announces, and looks for in its peers. A member that lacks one of these bits is
+     * What each node of build 1dbdba4e announces, and looks for in its peers. A member that lacks one of these bits is
      * refused. The class comment explains them.
      */
     public static final long OF_PREVIOUS_RELEASE =
-            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 58 | 1L << 59 | 1L << 62;
+            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 46 | 1L << 48
+                    | 1L << 49 | 1L << 51 | 1L << 58 | 1L << 59 | 1L << 62;
     /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
     public static final long DISCONNECTED = 1L << 45;
-    /** The member gossips a roster. */
-    public static final long ROSTER = 1L << 46;
     /** The member's name was generated, so its next run will have another one. */
     public static final long GENERATED_NAME = 1L << 47;
-    /** The member grants freshness leases. */
-    public static final long LEASES = 1L << 48;
-    /** The member reads a {@link RemovalsMessage}. */
-    public static final long REMOVALS = 1L << 49;
-    /** The member reads stable patches of values with many writers. */
-    public static final long STABLE_PATCHES = 1L << 51;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | ROSTER | LEASES | REMOVALS | STABLE_PATCHES;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

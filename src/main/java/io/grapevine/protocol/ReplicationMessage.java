@@ -338,7 +338,6 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param seenCount how many dots the sender has seen, of all origins
      * @param digestTag equal for nodes that compute the same digests, because their {@code gossip.salt} is the same; 0
      *     if it is not sent, as before version 3 of the protocol
-     * @param missesMember whether the sender knows of an absent member
      * @param skipsReceiver whether the sender's writes have given up waiting for the receiver
      */
     record Gossip(
@@ -351,7 +350,6 @@ public sealed interface ReplicationMessage extends NodeMessage {
             long wallMillis,
             long seenCount,
             int digestTag,
-            boolean missesMember,
             boolean skipsReceiver)
             implements ReplicationMessage {
 
@@ -360,10 +358,10 @@ public sealed interface ReplicationMessage extends NodeMessage {
             require(seenCount >= 0, "a count is at least 0");
         }
 
-        /** The message of a sender that misses no member, and waits for the receiver. */
+        /** The message of a sender that waits for the receiver. */
         public Gossip(long digest, long liveBytes, int membersHash, boolean busy, boolean ready, boolean full,
                 long wallMillis, long seenCount, int digestTag) {
-            this(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag, false, false);
+            this(digest, liveBytes, membersHash, busy, ready, full, wallMillis, seenCount, digestTag, false);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.grapevine.replication;
 
 import io.grapevine.base.Now;
-import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
@@ -23,7 +22,6 @@ import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -180,11 +178,6 @@ public final class OutgoingWrites {
     /** A client is about to remove the plain entry with this timestamp, which has replaced all older ones. */
     public void onRemovingEntry(Key key, long timestamp) {
         disseminator.setRemovedKey(key, timestamp);
-    }
-
-    /** Sets which peers end the older versions of a removed key. */
-    public void setReadsKeyDeaths(Predicate<Origin> reads) {
-        disseminator.setReadsKeyDeaths(reads);
     }
 
     /** A client of a peer has removed a key. Ends an older value, as that peer would when the value reached it. */

@@ -80,7 +80,6 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +131,6 @@ public final class Replication {
     private final DeltaReceiver deltaReceiver;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
-    private Predicate<Origin> readsStablePatches = peer -> false;
     private final Backlog backlog;
     private final LagTracker lags;
 
@@ -239,7 +237,6 @@ public final class Replication {
 
     private DeltaQueue deltaQueue(Origin peer, int session, RttEstimator overallRtt) {
         DeltaItems items = new DeltaItems(settings.payloadBytes(), map, replaced, replacedLarge, moves);
-        items.setReadsStablePatches(() -> readsStablePatches.test(peer));
         return new DeltaQueue(peer, session, settings.payloadBytes(), map, counters, overallRtt, items, fetched, moves)
                 .limitHeap(() -> (long) (settings.queueHeapBytes(peerTable.size()) * bufferShare))
                 .limitStream(this::streamWindowBytes);
@@ -421,11 +418,6 @@ public final class Replication {
     /** Sets who hears of each entry of another node before it is merged. It may write. */
     public void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
         deltaReceiver.setBeforeMerge(listener);
-    }
-
-    /** Sets what tells whether a peer reads stable patches. */
-    public void setReadsStablePatches(Predicate<Origin> reads) {
-        readsStablePatches = reads;
     }
 
     /** Sets whether the living members lack a majority. A minority must not evict entries from the whole cluster. */

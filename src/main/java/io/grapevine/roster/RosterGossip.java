@@ -245,7 +245,7 @@ final class RosterGossip {
     }
 
     private void send(MemberRecord to, RosterMessage message) {
-        if (outgoing.size() < MAX_QUEUED && !PreviousRelease.separates(membership.self(), to)) {
+        if (outgoing.size() < MAX_QUEUED) {
             outgoing.add(new AddressedMessage<>(to.gossip(), message));
         }
     }

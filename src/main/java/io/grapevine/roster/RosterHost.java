@@ -1,6 +1,5 @@
 package io.grapevine.roster;
 
-import io.grapevine.base.Origin;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -14,9 +13,6 @@ public interface RosterHost {
      * @param isEnough judges the names of those peers
      */
     boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough);
-
-    /** Whether a peer has said that it knows of an absent member. */
-    boolean missesMember(Origin peer);
 
     /** The answers of the {@link RosterView} may have changed. */
     void onChange();

@@ -41,7 +41,7 @@ public final class RosterKeeper {
     private final RosterGossip gossip;
     private final SeatPlanner planner;
     private final Absences absences;
-    private final PreviousRelease previous;
+    private final FormerPeers formerPeers;
     private final RosterView view;
     private final long startedNanos;
 
@@ -72,8 +72,8 @@ public final class RosterKeeper {
         gossip = new RosterGossip(membership);
         planner = new SeatPlanner(membership);
         absences = new Absences(membership, map.hlc(), settings.forgetAfterNanos());
-        previous = new PreviousRelease(membership, map, host);
-        view = new RosterView(membership, gossip, previous);
+        formerPeers = new FormerPeers(membership, map);
+        view = new RosterView(membership, gossip, formerPeers);
         startedNanos = now.nanos();
         steppedNanos = now.nanos();
     }
@@ -95,7 +95,7 @@ public final class RosterKeeper {
     }
 
     public void onSnapshotLoaded() {
-        previous.onRestored(roster());
+        formerPeers.onRestored(roster());
         hasNews = true;
     }
 
@@ -106,7 +106,7 @@ public final class RosterKeeper {
     /** @throws IOException if the message has a malformed roster. It then changes nothing */
     public void onMessage(Now now, Origin sender, RosterMessage message) throws IOException {
         MemberRecord member = membership.member(sender);
-        if (member != null && !previous.isOld(member)) {
+        if (member != null) {
             gossip.onMessage(now, member, message);
         }
     }
@@ -127,7 +127,7 @@ public final class RosterKeeper {
     public void onPeerGone(Now now, MemberRecord member) {
         gossip.onPeerGone(member.origin());
         if (!membership.isLiving(member.name())) {
-            gossip.set(absences.onLost(now, previous.onLost(roster(), member), member));
+            gossip.set(absences.onLost(now, roster(), member));
         }
         hasNews = true;
         host.onChange();
@@ -149,7 +149,7 @@ public final class RosterKeeper {
     public boolean tryJoin(Now now) {
         isJoined = isJoined || hasRostersOfPeers(now);
         boolean mayFound = isJoined && (mayFoundAlone || membership.peerCount() > 0);
-        if (mayFound && !roster().isFounded() && gossip.hasMergedAll() && previous.allowsFounding(now)) {
+        if (mayFound && !roster().isFounded() && gossip.hasMergedAll()) {
             gossip.set(planner.found(roster()));
         }
         return isJoined;
@@ -214,7 +214,7 @@ public final class RosterKeeper {
         gossip.retry(now);
         probeSeats(now);
         isWaiting = false;
-        gossip.set(previous.observe(now, roster(), isReady));
+        formerPeers.observe(now, roster(), isReady);
         if (membership.connected() && stoppedNanos == Deadlines.NEVER) {
             updateOwnRow(now);
             if (isJoined && roster().isFounded()) {
@@ -287,7 +287,7 @@ public final class RosterKeeper {
         Set<String> names = new TreeSet<>();
         for (Row row : roster().seated()) {
             MemberRecord peer = membership.peerNamed(row.name());
-            if (peer != null && (previous.isOld(peer) ? isHealthy(row) : hasReported.test(peer))) {
+            if (peer != null && hasReported.test(peer)) {
                 names.add(row.name());
             } else if (peer != null && gossip.isSaved()) {
                 gossip.ask(now, peer);
@@ -300,7 +300,7 @@ public final class RosterKeeper {
     /** One peer is enough if there is a roster. Otherwise each of them may have one on its disk. */
     private boolean hasRostersOfPeers(Now now) {
         List<MemberRecord> peers = membership.peers().stream()
-                .filter(peer -> peer.state() == MemberState.ALIVE && !previous.isOld(peer))
+                .filter(peer -> peer.state() == MemberState.ALIVE)
                 .limit(RosterGossip.MAX_DIRECT)
                 .toList();
         List<MemberRecord> silent =
@@ -323,7 +323,7 @@ public final class RosterKeeper {
                 .filter(row -> row.counts() && isHealthy(row))
                 .filter(row -> {
                     MemberRecord peer = membership.peerNamed(row.name());
-                    return peer == null || peer.ready() && !previous.isOld(peer);
+                    return peer == null || peer.ready();
                 })
                 .min(Comparator.comparing(row -> !row.votes()))
                 .map(row -> row.name().equals(membership.self().name()))

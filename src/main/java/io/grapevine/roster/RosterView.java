@@ -21,12 +21,12 @@ public final class RosterView {
 
     private final Membership membership;
     private final RosterGossip gossip;
-    private final PreviousRelease previous;
+    private final FormerPeers formerPeers;
 
-    RosterView(Membership membership, RosterGossip gossip, PreviousRelease previous) {
+    RosterView(Membership membership, RosterGossip gossip, FormerPeers formerPeers) {
         this.membership = membership;
         this.gossip = gossip;
-        this.previous = previous;
+        this.formerPeers = formerPeers;
     }
 
     /** All rows, sorted by name. */
@@ -142,7 +142,7 @@ public final class RosterView {
 
     /** An absent member may have the values that began up to this timestamp. It is -1 if none is absent. */
     public long horizon() {
-        long horizon = gossip.roster().isFounded() ? previous.horizon() : Long.MAX_VALUE;
+        long horizon = gossip.roster().isFounded() ? formerPeers.horizon() : Long.MAX_VALUE;
         for (Row row : gossip.roster().rows()) {
             if (isAbsent(row)) {
                 horizon = Math.max(

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.testkit.InMemoryCluster;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestSize;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class OldValuesLaws {
 
     private static final byte[] KEY = "old".getBytes(UTF_8);
-    private static final long WITHOUT_PATCHES = MemberTraits.OF_EACH_NODE & ~MemberTraits.STABLE_PATCHES;
 
     /** A history takes quadratic time to write, so a longer one is merged from concurrent branches. */
     private static final int BRANCH_RUNS = TestSize.of(1_000, 10_000);
@@ -128,7 +126,7 @@ final class OldValuesLaws {
         assertThat(Elements.shown(cluster.cache(0), KEY).stream()).contains(20, 21, 22);
         cluster.cache(0).remove(KEY, Precondition.NONE);
         cluster.awaitEqual();
-        cluster.restart(1, MemberTraits.OF_EACH_NODE);
+        cluster.restart(1);
         cluster.awaitEqual();
         Elements.add(cluster.cache(1), KEY, type, 30, 31, 0);
         cluster.awaitEqual();
@@ -149,14 +147,6 @@ final class OldValuesLaws {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"COUNTER", "LARGE_HASH"})
-    void aPeerWithoutTheCapabilityGetsTheWholeNumber(Shape shape) {
-        cluster.restart(2, WITHOUT_PATCHES);
-        age(KEY, shape.type, 200, shape::addToAll);
-        assertThat(bytesOfAddition(KEY, shape, 1)).isGreaterThan(200 * 15);
-    }
-
     @Test
     void aDocumentKeepsNoAnchorsOfOverwrittenMembers() {
         age(KEY, TypedValue.Type.DOCUMENT, 200, (value, write) -> Elements.with(value, write, 0, 0));
@@ -166,7 +156,7 @@ final class OldValuesLaws {
     @Slow
     @ParameterizedTest
     @EnumSource
-    void staysExactThroughPartitionsOldSnapshotsAndMixedReleases(Shape shape) {
+    void staysExactThroughPartitionsAndOldSnapshots(Shape shape) {
         for (int seed : TestSize.seeds(0, TestSize.of(2, 100))) {
             cluster = newCluster(seed);
             SplittableRandom random = new SplittableRandom(seed);
@@ -182,7 +172,7 @@ final class OldValuesLaws {
                     case 0 -> cluster.isolate(node);
                     case 1 -> cluster.heal();
                     case 2 -> snapshots.add(snapshot(node));
-                    case 3 -> restart(node, random.nextBoolean(), snapshots.get(random.nextInt(snapshots.size())));
+                    case 3 -> restart(node, snapshots.get(random.nextInt(snapshots.size())));
                     case 4 -> skipDays(random.nextInt(10));
                     default -> {
                         add(node, KEY, shape, random.nextInt(shape.numbers));
@@ -301,10 +291,10 @@ final class OldValuesLaws {
     }
 
     /** Replicates the node's writes first, because a crash would lose them. */
-    private void restart(int index, boolean readsPatches, List<VersionedEntry> snapshot) {
+    private void restart(int index, List<VersionedEntry> snapshot) {
         cluster.heal();
         cluster.awaitEqual();
-        cluster.restart(index, readsPatches ? MemberTraits.OF_EACH_NODE : WITHOUT_PATCHES);
+        cluster.restart(index);
         cluster.driver(index)
                 .run((node, now) -> snapshot.forEach(version -> node.map().merge(now, version, List.of())));
     }

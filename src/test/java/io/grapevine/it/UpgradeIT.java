@@ -454,7 +454,8 @@ class UpgradeIT {
             expectStrongKeysEverywhere();
         }
         replace(0, false);
-        assertThat(processes.process(0).output()).as("the file from before the rollback").contains("roster-outdated");
+        assertThat(started).as("each version keeps the roster file of the other")
+                .allSatisfy(process -> assertThat(process.output()).doesNotContain("event=roster-outdated"));
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 

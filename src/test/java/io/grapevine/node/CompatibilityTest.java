@@ -49,21 +49,21 @@ final class CompatibilityTest {
         meet(MemberTraits.OF_EACH_NODE | MemberTraits.STRONG_LOG, EARLIER);
         assertThat(problems).singleElement().satisfies(event -> {
             assertThat(event.level()).isEqualTo(NodeEvent.Level.FATAL);
-            assertThat(event.text()).contains("n2", "through build 36400ec5");
+            assertThat(event.text()).contains("n2", "through build 1dbdba4e");
         });
         assertThat(sent).noneMatch(Refusal.class::isInstance);
     }
 
-    /** Build 56d1196f ranks versions differently. */
+    /** These are the capabilities of build 36400ec5, which has no roster. */
     @Test
     void anUpgradeThatSkipsAReleaseEndsAtItsFirstNode() throws MalformedDatagramException {
-        meet(MemberTraits.OF_PREVIOUS_RELEASE & ~(1L << 44) | LOG, EARLIER);
+        meet(0x4c00_1209_0000_00faL | LOG, EARLIER);
         assertThat(problems).map(NodeEvent::kind).containsExactly("join-refused");
     }
 
     @Test
     void acceptsAndAnnouncesTheCapabilitiesOfThePreviousRelease() throws MalformedDatagramException {
-        long released = 0x4c00_1209_0000_00faL;
+        long released = 0x4c0b_5209_0000_00faL;
         meet(released | LOG, EARLIER);
         assertThat(problems).isEmpty();
         assertThat(settings.capabilities() & released).isEqualTo(released);
@@ -72,7 +72,8 @@ final class CompatibilityTest {
     @Test
     void aNewcomerWithoutTheLogIsRefused() throws MalformedDatagramException {
         meet(MemberTraits.ONE_WRITER | LOG, LATER);
-        assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER) && refusal.detail().contains("36400ec5"));
+        assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER)
+                && refusal.detail().contains("1dbdba4e"));
         assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
     }
 

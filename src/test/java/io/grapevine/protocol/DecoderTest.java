@@ -43,6 +43,17 @@ final class DecoderTest {
         });
     }
 
+    @Test
+    void ignoresTheGossipFlagThatThePreviousReleaseSetsForAnAbsentMember() throws MalformedDatagramException {
+        Envelope envelope = Samples.envelope(MessageKind.GOSSIP);
+        byte[] bytes = new byte[100];
+        ByteWriter gossip = new ByteWriter(bytes, 0, bytes.length, EnvelopeHeader.NEWEST);
+        MessageCodec.write(gossip, Samples.SELF, envelope.messages().get(0));
+        bytes[1] |= 8;
+        Envelope flagged = decoded(EnvelopeHeader.NEWEST, out -> out.bytes(Arrays.copyOf(bytes, gossip.position())));
+        assertThat(flagged.messages()).isEqualTo(envelope.messages());
+    }
+
     /** An unknown message between two known ones. */
     private static void strange(ByteWriter out, int kind, int length) {
         MessageCodec.write(out, Samples.SELF, new Ack(1));

@@ -116,7 +116,7 @@ public final class RandomMessages {
             case BATCH_ACK -> new BatchAck(random.nextInt(), number(), chance());
             case GOSSIP -> new Gossip(
                     random.nextLong(), count(), random.nextInt(), chance(), chance(), chance(), count(), count(), random.nextInt(),
-                    chance(), chance());
+                    chance());
             case ORIGIN_QUERY -> {
                 int depth = depth();
                 yield new OriginQuery(id(), depth, prefix(depth), chance());

@@ -15,7 +15,6 @@ import io.grapevine.node.Node;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.node.strong.StrongNode;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.tools.sim.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -24,7 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -49,7 +48,7 @@ public final class InMemoryCluster {
     private long streamedBytes;
     private long datagramBytes;
     private long skippedMillis;
-    private final BiFunction<Integer, Long, Member> newMember;
+    private final IntFunction<Member> newMember;
     private Runnable afterEvent = () -> {};
 
     /** One node, and its side of the network. */
@@ -60,11 +59,11 @@ public final class InMemoryCluster {
         long wakeupNanos;
         int side;
 
-        Member(int index, SplittableRandom random, long maxBytes, CacheSettings settings, long capabilities) {
+        Member(int index, SplittableRandom random, long maxBytes, CacheSettings settings) {
             address = new Address("10.0.0." + (index + 1), 7946);
             NodeClock clock = new NodeClock(() -> nanos, InMemoryCluster.this::wallMillis, () -> -1);
             NodeSettings ofNode = SimulatedCluster.settings("node-" + index, address);
-            ofNode = SimulatedCluster.withMaxBytes(ofNode, maxBytes).withCapabilities(capabilities);
+            ofNode = SimulatedCluster.withMaxBytes(ofNode, maxBytes);
             driver = new NodeDriver(StrongNode.attach(new Node(ofNode, random, clock.now())), clock);
             cache = new ByteKeyCache(driver, settings);
         }
@@ -113,9 +112,9 @@ public final class InMemoryCluster {
     /** Starts the nodes, and runs until all are ready. */
     public InMemoryCluster(long seed, int size, long maxBytes, CacheSettings settings) {
         SplittableRandom random = new SplittableRandom(seed);
-        newMember = (index, capabilities) -> new Member(index, random.split(), maxBytes, settings, capabilities);
+        newMember = index -> new Member(index, random.split(), maxBytes, settings);
         for (int i = 0; i < size; i++) {
-            members.add(newMember.apply(i, MemberTraits.OF_EACH_NODE));
+            members.add(newMember.apply(i));
         }
         members.forEach(this::start);
         awaitEqual();
@@ -127,10 +126,10 @@ public final class InMemoryCluster {
         member.driver.onSeeds(members.stream().map(seedNode -> seedNode.address).toList(), 0);
     }
 
-    /** Kills a node, and starts an empty one in its place, which announces these capabilities. */
-    public void restart(int index, long capabilities) {
+    /** Kills a node, and starts an empty one in its place. */
+    public void restart(int index) {
         members.get(index).side = -1;
-        members.set(index, newMember.apply(index, capabilities));
+        members.set(index, newMember.apply(index));
         start(members.get(index));
     }
 

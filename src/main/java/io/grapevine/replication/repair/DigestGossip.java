@@ -12,7 +12,6 @@ import io.grapevine.replication.send.PeerState;
 import io.grapevine.replication.send.PeerTable;
 import io.grapevine.replication.send.Regions;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,6 @@ public final class DigestGossip {
     private final ReplicationOutput wire;
 
     private int membersHash;
-    private BooleanSupplier missesMember = () -> false;
     private boolean mustAskAll;
     private long lastDigest;
     private int activeIntervals = ACTIVE_INTERVALS;
@@ -76,11 +74,6 @@ public final class DigestGossip {
 
     public void onMembersHash(int hash) {
         membersHash = hash;
-    }
-
-    /** Sets the source of {@link Gossip#missesMember}. */
-    public void setMissesMember(BooleanSupplier isAnyAbsent) {
-        missesMember = isAnyAbsent;
     }
 
     /** Something has changed, so that digests may differ. */
@@ -201,7 +194,6 @@ public final class DigestGossip {
                 Math.max(0, now.wallMillis()),
                 map.seenCount(),
                 map.digestTag(),
-                peerState != null && missesMember.getAsBoolean(),
                 peerState != null && peerState.isSkipped());
     }
 

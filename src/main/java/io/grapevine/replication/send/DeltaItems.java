@@ -18,7 +18,6 @@ import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.protocol.WireSizes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Makes what one peer is sent out of the changes that wait for it: the entries as the map has them now, and in the shortest form. */
@@ -38,7 +37,6 @@ public final class DeltaItems {
     private final OrMap map;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
-    private BooleanSupplier readsStablePatches = () -> false;
     private final PendingMoves moves;
     /** Of the present delta. */
     private boolean isSlow;
@@ -52,11 +50,6 @@ public final class DeltaItems {
         this.replaced = replaced;
         this.replacedLarge = replacedLarge;
         this.moves = moves;
-    }
-
-    /** Sets what tells whether the peer reads stable patches. */
-    public void setReadsStablePatches(BooleanSupplier reads) {
-        readsStablePatches = reads;
     }
 
     /**
@@ -193,8 +186,7 @@ public final class DeltaItems {
         boolean uncertain = dot.equals(change.told) || isSlow;
         if (entry.largeValue() != null) {
             int room = uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES;
-            LargeEdits edits =
-                    readsStablePatches.getAsBoolean() ? replacedLarge.patchingEdits() : replacedLarge.edits();
+            LargeEdits edits = replacedLarge.edits();
             Edit edit = uncertain || !change.removed.isEmpty() ? edits.edit(entry, version, kills, change.hops, room)
                     : edits.editOrStep(entry, version, kills, change.hops, room);
             replacedLarge.onShared(entry.keyHash(), edit == null ? dot : edit.dot());
@@ -298,8 +290,7 @@ public final class DeltaItems {
             return null;
         }
         int room = payloadBytes - DELTA_OVERHEAD_BYTES - MAX_WRITE_OVERHEAD_BYTES - MAX_DOT_BYTES * (kills.size() + 1);
-        boolean isStable = map.typed().reader().hasManyWriters(entry) && readsStablePatches.getAsBoolean();
-        return room <= 0 ? null : replaced.patch(map, entry, version, kills, hops, room, isStable);
+        return room <= 0 ? null : replaced.patch(map, entry, version, kills, hops, room);
     }
 
     /** Whether the write takes at most this many bytes. The exact size is only computed if an upper bound is over the limit. */

@@ -24,7 +24,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +64,6 @@ public final class Disseminator {
     private final ReplicationOutput wire;
     private final ReplicationCounters counters;
     private final Announcements announcements;
-    private Predicate<Origin> readsKeyDeaths = peer -> false;
     /** The key that a client is about to remove, and the timestamp before which its versions end. */
     private long removedKeyHash;
 
@@ -81,11 +79,6 @@ public final class Disseminator {
         this.activePeers = activePeers;
         this.wire = wire;
         this.counters = counters;
-    }
-
-    /** Sets which peers know {@link Deaths#endsBefore}. */
-    public void setReadsKeyDeaths(Predicate<Origin> reads) {
-        readsKeyDeaths = reads;
     }
 
     boolean isDirect() {
@@ -113,7 +106,7 @@ public final class Disseminator {
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending = new PendingChange(key, dot, kills, change.cause(), hops).find(found, isLarge);
             if (isDirect) {
-                pending.endsBefore = ifKnownTo(peerState, olderThan);
+                pending.endsBefore = olderThan;
                 activePeers.offerOwn(now, peerState, pending);
             } else {
                 activePeers.offer(now, peerState, pending);
@@ -153,10 +146,6 @@ public final class Disseminator {
         return key.hash() == removedKeyHash ? endsBefore : 0;
     }
 
-    private long ifKnownTo(PeerState peer, long timestamp) {
-        return timestamp != 0 && readsKeyDeaths.test(peer.origin) ? timestamp : 0;
-    }
-
     /** A client removes a key. If it is missing here, peers may still show it, so the reply waits for them. */
     public void onRemoving(Now now, Key key) {
         if (!isAwaited() || map.live(key) != null) {
@@ -167,7 +156,7 @@ public final class Disseminator {
             Set<Dot> kills = new LinkedHashSet<>(peerState.deltaQueue == null ? List.of() : peerState.deltaQueue.unacknowledgedKills(key));
             kills.addAll(removedElsewhere);
             PendingChange removal = new PendingChange(key, null, List.copyOf(kills), RemovalCause.REMOVED, ownHops());
-            removal.endsBefore = ifKnownTo(peerState, removedBefore(key));
+            removal.endsBefore = removedBefore(key);
             if (!kills.isEmpty() || removal.endsBefore != 0 && peerState.isWaitedFor()) {
                 activePeers.offerOwn(now, peerState, removal);
             }

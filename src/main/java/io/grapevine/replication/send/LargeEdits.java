@@ -27,8 +27,6 @@ public final class LargeEdits {
     private static final int TELLING_BYTES = 256;
 
     private final ReplacedLargeEntries replaced;
-    /** Whether these edits are for peers that read stable patches. */
-    private final boolean mayPatch;
 
     /** The last difference that was computed. All peers need the same one. */
     private @Nullable EntryBlock lastEarlier;
@@ -38,9 +36,8 @@ public final class LargeEdits {
     /** How many bytes had changed for each one of the last edit: old and new fields count, and edits write them in fewer bytes. */
     private double changedByEditByte = 3;
 
-    LargeEdits(ReplacedLargeEntries replaced, boolean mayPatch) {
+    LargeEdits(ReplacedLargeEntries replaced) {
         this.replaced = replaced;
-        this.mayPatch = mayPatch;
     }
 
     /**
@@ -137,7 +134,7 @@ public final class LargeEdits {
             lastEarlier = earlier;
             lastLater = later;
             lastMostBytes = mostBytes;
-            lastDifference = LargeDifference.between(earlier, later, mostBytes, mayPatch);
+            lastDifference = LargeDifference.between(earlier, later, mostBytes, true);
         }
         return lastDifference;
     }

@@ -57,12 +57,6 @@ public final class PeerContact {
         return count >= MAX_COMPARISONS || isEnough.test(names);
     }
 
-    /** Whether a peer has said that it knows of an absent member. */
-    public boolean missesMember(Origin origin) {
-        PeerState peer = peerTable.get(origin);
-        return peer != null && peer.missesMember();
-    }
-
     /** Whether replies have stopped waiting for a peer that has not caught up since. */
     public boolean isAnySkipped() {
         return peerTable.met().anyMatch(PeerState::isSkipped);

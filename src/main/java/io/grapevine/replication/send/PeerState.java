@@ -44,7 +44,6 @@ public final class PeerState {
     private boolean gossiped;
     private boolean full;
     private boolean busy;
-    private boolean missesMember;
     private boolean hasSaidDigest;
     public boolean told;
     public boolean differs;
@@ -88,7 +87,6 @@ public final class PeerState {
         row.ready = said.ready();
         full = said.full();
         busy = said.busy();
-        missesMember = said.missesMember();
         liveBytes = said.liveBytes();
         membersHash = said.membersHash();
     }
@@ -149,10 +147,6 @@ public final class PeerState {
 
     public boolean isBusy() {
         return busy;
-    }
-
-    boolean missesMember() {
-        return missesMember;
     }
 
     public long liveBytes() {

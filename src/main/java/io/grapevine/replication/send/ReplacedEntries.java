@@ -30,13 +30,11 @@ public final class ReplacedEntries {
 
     private static final int SAMPLE_BYTES = 32;
 
-    private record Search(Dot later, boolean isStable) {}
-
     private static final class Replaced {
         final Entry entry;
-        /** The last search for a patch from this entry that has failed. The other peers need no second one. */
+        /** The last entry for which no patch from this one was found. The other peers need no second search. */
         @Nullable
-        Search failed;
+        Dot failed;
 
         Replaced(Entry entry) {
             this.entry = entry;
@@ -52,7 +50,6 @@ public final class ReplacedEntries {
 
     private @Nullable Entry lastNew;
     private @Nullable BytePatch lastPatch;
-    private boolean wasLastStable;
 
     /** @param payloadBytes shorter entries fit into a datagram as they are */
     public ReplacedEntries(int payloadBytes) {
@@ -148,16 +145,15 @@ public final class ReplacedEntries {
      * @param kills the dots that the entry has replaced, the oldest first: the first one is what the peer has, if it has any
      */
     @Nullable
-    Patch patch(
-            OrMap map, Entry entry, VersionedEntry version, List<Dot> kills, int hops, int maxBytes, boolean isStable) {
+    Patch patch(OrMap map, Entry entry, VersionedEntry version, List<Dot> kills, int hops, int maxBytes) {
+        boolean isStable = map.typed().reader().hasManyWriters(entry);
         Replaced old = entry.wholeBytes() > Patch.maxBlockBytes(isStable) ? null : base(kills);
-        Search search = new Search(version.dot(), isStable);
-        if (old == null || search.equals(old.failed)) {
+        if (old == null || version.dot().equals(old.failed)) {
             return null;
         }
         BytePatch patch = difference(map, old.entry, entry, maxBytes, isStable);
         if (patch == null) {
-            old.failed = lastPatch == null ? search : null;
+            old.failed = lastPatch == null ? version.dot() : null;
             return null;
         }
         byte[] block = version.wholeBlock();
@@ -176,10 +172,9 @@ public final class ReplacedEntries {
     }
 
     private @Nullable BytePatch difference(OrMap map, Entry old, Entry entry, int maxBytes, boolean isStable) {
-        if (!old.equals(lastOld) || !entry.equals(lastNew) || isStable != wasLastStable) {
+        if (!old.equals(lastOld) || !entry.equals(lastNew)) {
             lastOld = old;
             lastNew = entry;
-            wasLastStable = isStable;
             lastPatch = isStable
                     ? map.typed().reader().stablePatch(old, entry, maxBytes)
                     : BytePatch.between(old.wholeBlock(), entry.wholeBlock(), maxBytes);

@@ -48,8 +48,7 @@ public final class ReplacedLargeEntries {
     /** The oldest first. */
     private final Map<Dot, KeptEntry> entries = new LinkedHashMap<>();
     private long maxBytes;
-    private final LargeEdits edits = new LargeEdits(this, false);
-    private final LargeEdits patchingEdits = new LargeEdits(this, true);
+    private final LargeEdits edits = new LargeEdits(this);
     /** The entry that was added last. */
     private @Nullable Dot newest;
     /** What this node has written, and no peer has heard of. */
@@ -71,11 +70,6 @@ public final class ReplacedLargeEntries {
 
     public LargeEdits edits() {
         return edits;
-    }
-
-    /** The edits for peers that read stable patches. */
-    LargeEdits patchingEdits() {
-        return patchingEdits;
     }
 
     /** This node has written an entry, and will tell its peers of it. */
@@ -219,7 +213,6 @@ public final class ReplacedLargeEntries {
         }
         newest = null;
         edits.forget();
-        patchingEdits.forget();
     }
 
     public void clear() {
@@ -231,7 +224,6 @@ public final class ReplacedLargeEntries {
         fetchedBytes = 0;
         bytes = 0;
         edits.forget();
-        patchingEdits.forget();
     }
 
     /** As {@code Replication.shrinkBuffers}. */

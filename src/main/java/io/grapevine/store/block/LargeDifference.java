@@ -42,7 +42,7 @@ public final class LargeDifference {
         return between(earlier, later, mostBytes, false);
     }
 
-    /** @param mayPatch whether the receiver reads the form of {@link LargeValue#patchSince} */
+    /** @param mayPatch whether to try the form of {@link LargeValue#patchSince} */
     public static @Nullable LargeDifference between(
             EntryBlock earlier, EntryBlock later, int mostBytes, boolean mayPatch) {
         LargeValue before = earlier.largeValue();

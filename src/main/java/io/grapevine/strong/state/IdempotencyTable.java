@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Rows are packed into segments, which expire as a whole. A row takes some 60 bytes, and is no object.
  *
  * <p>A row travels in the log as the payload of a {@link ReplyTable.Row} for the slot {@link #CARRIER}, whose number is
- * the caller's identity. In a saved state, the identities follow all rows. Release 36400ec5 ignores both.
+ * the caller's identity. In a saved state, the identities follow all rows. The files of 36400ec5 have none.
  */
 public final class IdempotencyTable {
 
