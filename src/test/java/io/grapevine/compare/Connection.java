@@ -57,6 +57,16 @@ final class Connection implements AutoCloseable {
         }
     }
 
+    /** Sends a request whose reply is one line, such as a Redis status. */
+    String askForLine(byte[] request) {
+        try {
+            socket.getOutputStream().write(request);
+            return line();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         for (int b = in.read(); b != '\n'; b = in.read()) {

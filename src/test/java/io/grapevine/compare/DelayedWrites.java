@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /**
  * Measures what a round trip of 1 ms between the nodes costs the writers of 20 KB. The packets between the nodes pass
@@ -20,15 +19,21 @@ final class DelayedWrites {
 
     private DelayedWrites() {}
 
-    static void measure(Path directory, int rounds, double seconds, double maxWarmUpSeconds, ResultTable table)
+    static void measure(
+            String side,
+            Path jar,
+            Path directory,
+            int rounds,
+            double seconds,
+            double maxWarmUpSeconds,
+            ResultTable table)
             throws IOException {
         int count = HttpCopies.SERVERS;
         Series near = new Series();
         Series far = new Series();
         try (Namespaces namespaces = Namespaces.make(count, new Random());
                 LongLinks links = new LongLinks(namespaces, 1, new int[count][count], TimeUnit.MICROSECONDS, 0, 1);
-                HttpCopies nodes = new GrapevineCopies(
-                        GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD, hosts(namespaces), directory)) {
+                HttpCopies nodes = new GrapevineCopies(side, jar, Host.behindRelay(namespaces), directory)) {
             links.useLargestPackets();
             nodes.start();
             WebSessions pages = WebSessions.ofSize(nodes, VALUE_BYTES);
@@ -43,16 +48,8 @@ final class DelayedWrites {
             pages.awaitReplicated();
         }
         String row = "`PUT` of 20 KB through a relay";
-        table.add(row + ": requests/s", GrapevineCopies.NAME, near);
-        table.add(row + ", with a round trip of 1 ms: requests/s", GrapevineCopies.NAME, far);
-        table.add(
-                row + ": with the round trip, divided by without", GrapevineCopies.NAME, far.median() / near.median());
-    }
-
-    private static List<Host> hosts(Namespaces namespaces) {
-        return IntStream.range(0, HttpCopies.SERVERS)
-                .mapToObj(
-                        slot -> new Host(namespaces.enter(slot), namespaces.address(slot), LongLinks.address(slot, 0)))
-                .toList();
+        table.add(row + ": requests/s", side, near);
+        table.add(row + ", with a round trip of 1 ms: requests/s", side, far);
+        table.add(row + ": with the round trip, divided by without", side, far.median() / near.median());
     }
 }

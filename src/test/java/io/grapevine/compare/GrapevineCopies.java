@@ -7,6 +7,7 @@ import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.TestCertificate;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
     private final @Nullable TestCertificate authority;
     /** Whole lines. */
     private final String authorization;
+    /** Empty if the nodes have no Redis ports. */
+    private List<Integer> redisPorts = List.of();
 
     GrapevineCopies(String name, Path jar, List<Host> hosts, Path parent) throws IOException {
         this(name, jar, hosts, parent, null);
@@ -50,6 +53,15 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
         return new GrapevineCopies("production config", THIS_BUILD, hosts, parent, TestCertificate.authority("shop"));
     }
 
+    /** To be called before {@link #start}. */
+    void enableRedis() {
+        redisPorts = Ports.free(SERVERS);
+    }
+
+    InetSocketAddress redisAddress(int server) {
+        return new InetSocketAddress(host(server), redisPorts.get(server));
+    }
+
     @Override
     void start() {
         List<Integer> gossipPorts = Ports.free(SERVERS);
@@ -69,6 +81,9 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
             config.http().put("host", host(server));
             ArrayNode seeds = config.gossip().put("host", gossipHost(server)).putArray("seeds");
             IntStream.range(0, SERVERS).forEach(seed -> seeds.add(gossipHost(seed) + ":" + gossipPorts.get(seed)));
+            if (!redisPorts.isEmpty()) {
+                config.redis().put("host", host(server)).put("port", redisPorts.get(server));
+            }
             if (authority != null) {
                 addProductionFields(config);
             }

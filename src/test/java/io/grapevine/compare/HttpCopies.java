@@ -46,6 +46,14 @@ abstract class HttpCopies implements AutoCloseable {
             return Collections.nCopies(SERVERS, new Host(List.of(), "127.0.0.1"));
         }
 
+        /** The nodes gossip through {@link LongLinks}, and clients reach them directly. */
+        static List<Host> behindRelay(Namespaces namespaces) {
+            return IntStream.range(0, SERVERS)
+                    .mapToObj(slot ->
+                            new Host(namespaces.enter(slot), namespaces.address(slot), LongLinks.address(slot, 0)))
+                    .toList();
+        }
+
         static List<Host> in(Namespaces namespaces) {
             return IntStream.range(0, SERVERS)
                     .mapToObj(slot -> new Host(namespaces.enter(slot), namespaces.address(slot)))

@@ -140,7 +140,10 @@ final class HttpPeersCommand extends Comparison {
                 stop();
             }
             if (hasRelay()) {
-                DelayedWrites.measure(scratch.path(), rounds, seconds, warmUpSeconds * LATER_WARM_UP_SHARE, table);
+                measureRelay(GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD, scratch.path());
+                if (jar != null) {
+                    measureRelay(nameOf(jar), jar, scratch.path());
+                }
             }
             if (partitionSeconds > 0) {
                 conditions += " " + measurePartition(scratch.path());
@@ -185,6 +188,14 @@ final class HttpPeersCommand extends Comparison {
         return !skipsRelay && chosen.contains(Side.GRAPEVINE);
     }
 
+    private void measureRelay(String side, Path build, Path directory) throws IOException {
+        DelayedWrites.measure(side, build, directory, rounds, seconds, warmUpSeconds * LATER_WARM_UP_SHARE, table);
+    }
+
+    private static String nameOf(Path build) {
+        return "`" + build.getFileName() + "`";
+    }
+
     private void requireProgram(Side side, String program, String debianPackage) {
         if (chosen.contains(side) && !isOnPath(program)) {
             throw refusal(program + " is not on the PATH; install " + debianPackage + ", or leave " + side
@@ -209,7 +220,7 @@ final class HttpPeersCommand extends Comparison {
                     });
         }
         if (jar != null) {
-            sides.add(new GrapevineCopies("`" + jar.getFileName() + "`", jar, hosts, directory));
+            sides.add(new GrapevineCopies(nameOf(jar), jar, hosts, directory));
         }
         for (HttpCopies side : sides) {
             System.err.println("Starting " + side.name());

@@ -40,6 +40,9 @@ final class LongLinks implements AutoCloseable {
     /** {@code IFF_TUN | IFF_NO_PI}: IP packets without anything before them. */
     private static final short PLAIN_PACKETS = 0x1001;
 
+    private static final int PR_SET_TIMERSLACK = 29;
+    private static final int NO_NAMESPACE = -1;
+
     private static final LibC C = Native.load("c", LibC.class);
 
     /** The system calls for devices. */
@@ -53,6 +56,8 @@ final class LongLinks implements AutoCloseable {
         NativeLong write(int file, byte[] bytes, NativeLong count);
 
         int close(int file);
+
+        int prctl(int option, Object... arguments);
     }
 
     private final Namespaces namespaces;
@@ -63,6 +68,8 @@ final class LongLinks implements AutoCloseable {
     private final AtomicLong packets = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private int timedNamespace = NO_NAMESPACE;
+    private Lags heldTimes = new Lags();
 
     /**
      * @param addresses how many addresses each namespace gets
@@ -76,6 +83,8 @@ final class LongLinks implements AutoCloseable {
         this.loss = loss;
         this.files = new int[delays.length];
         timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        // By default, Linux lets the timers of a thread fire 50 µs late.
+        timer.execute(() -> C.prctl(PR_SET_TIMERSLACK, 1L, 0L, 0L, 0L));
         for (int i = 0; i < files.length; i++) {
             files[i] = open(i, addresses);
         }
@@ -97,6 +106,26 @@ final class LongLinks implements AutoCloseable {
         for (int[] from : delays) {
             Arrays.fill(from, delay);
         }
+    }
+
+    /** Sets the delay of the links from and to one namespace. */
+    void setDelay(int namespace, int delay) {
+        for (int other = 0; other < delays.length; other++) {
+            delays[namespace][other] = delay;
+            delays[other][namespace] = delay;
+        }
+    }
+
+    /** Starts to measure the actual delay of the packets from and to one namespace. */
+    synchronized void startTiming(int namespace) {
+        timedNamespace = namespace;
+        heldTimes = new Lags();
+    }
+
+    /** Returns the delays since {@link #startTiming}. */
+    synchronized Lags stopTiming() {
+        timedNamespace = NO_NAMESPACE;
+        return heldTimes;
     }
 
     /** Lets TCP send packets as large as on loopback, so that this process has few to forward. */
@@ -155,10 +184,18 @@ final class LongLinks implements AutoCloseable {
             bytes.addAndGet(size);
             if (random.nextDouble() >= loss) {
                 byte[] copy = Arrays.copyOf(packet, size);
-                timer.schedule(() -> C.write(files[to], copy, new NativeLong(copy.length)), delays[from][to], unit);
+                long readNanos = System.nanoTime();
+                timer.schedule(() -> deliver(from, to, copy, readNanos), delays[from][to], unit);
             }
         }
         C.close(files[from]);
+    }
+
+    private synchronized void deliver(int from, int to, byte[] packet, long readNanos) {
+        if (from == timedNamespace || to == timedNamespace) {
+            heldTimes.add(System.nanoTime() - readNanos);
+        }
+        C.write(files[to], packet, new NativeLong(packet.length));
     }
 
     /** Ends all traffic. */

@@ -192,7 +192,7 @@ record PacedLoad(List<Integer> ports, int replicas, int keys, int perSecond, int
         return new Latencies(IntStream.range(0, nanos.length).filter(requests).mapToLong(i -> nanos[i]).sorted().toArray());
     }
 
-    private static String command(String... words) {
+    static String command(String... words) {
         StringBuilder text = new StringBuilder("*" + words.length + "\r\n");
         for (String word : words) {
             text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
