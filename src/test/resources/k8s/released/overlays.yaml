@@ -104,3 +104,16 @@ release: "36400ec5"
 overlay:
   configMapGenerator:
     - { name: grapevine, behavior: replace, files: [node.json] }
+---
+release: "1dbdba4e"
+redis: true
+servingSeconds: 6
+overlay:
+  apiVersion: kustomize.config.k8s.io/v1beta1
+  kind: Kustomization
+  resources:
+    - grapevine/k8s/overlays/secured
+  components:
+    - grapevine/k8s/components/apart
+    - grapevine/k8s/components/disk
+    - grapevine/k8s/components/redis
