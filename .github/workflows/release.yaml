@@ -12,6 +12,8 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yaml
+    with:
+      older-releases: true
 
   build:
     runs-on: ubuntu-24.04

@@ -10,6 +10,10 @@ on:
         description: Run the long form of every test
         type: boolean
         default: false
+      older-releases:
+        description: Also open the files of the releases before the previous one
+        type: boolean
+        default: false
 
 permissions:
   contents: read
@@ -17,7 +21,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.long && 360 || 120 }}
+    timeout-minutes: ${{ inputs.long && 360 || 150 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -34,8 +38,9 @@ jobs:
       # The tests with network namespaces and containers need root.
       - name: Run the tests
         env:
-          SCOPE: ${{ inputs.long && 'long' || '' }}
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run ${SCOPE:+"$SCOPE"}
+          SCOPE: ${{ inputs.long && 'long' || 'all' }}
+          OPTION: ${{ inputs.older-releases && '-Dgrapevine.olderReleases' || '' }}
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run "$SCOPE" ${OPTION:+"$OPTION"}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -29,12 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills processes and damages their files, one node at a time, while clients use blobs. The next node follows when all parts of all blobs verify again. No blob may
  * be lost. {@code -Dgrapevine.blobs.seconds=300} makes it a long run.
  */
+@SecondStage
 class BlobFaultsIT {
 
     /** Blobs have six parts then, so another node can take that of a missing one. */
     private static final int NODES = 7;
     private static final int SECONDS = Integer.getInteger("grapevine.blobs.seconds", 0);
-    private static final long SEED = Long.getLong("grapevine.blobs.seed", new Random().nextInt(1_000_000));
+    private static final long SEED = Long.getLong("grapevine.blobs.seed", TestSize.seed(1));
     private static final JsonMapper JSON = new JsonMapper();
 
     private enum Fault {

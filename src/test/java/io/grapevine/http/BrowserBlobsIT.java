@@ -10,6 +10,7 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.testkit.Chromium;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what a real browser does with blobs: it plays a recording from near its end, and goes on with downloads that broke off. */
+@SecondStage
 class BrowserBlobsIT {
 
     private static final String SITE = "music.example";

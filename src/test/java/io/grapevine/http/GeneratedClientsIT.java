@@ -7,6 +7,7 @@ import io.grapevine.testkit.Maven;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * OpenAPI Generator makes a Java and a TypeScript client from the file that a node serves, and the programs in {@code
  * src/test/clients/openapi} use that node through them.
  */
+@SecondStage
 class GeneratedClientsIT {
 
     private static final Path SOURCES = Path.of("src/test/clients/openapi");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a large blob on five processes, of which one is killed while the blob is written, and another one hangs afterwards. In the end, all are restarted. */
+@SecondStage
 class BlobsIT {
 
     private static final int NODES = 5;

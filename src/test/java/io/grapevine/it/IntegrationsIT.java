@@ -1,6 +1,7 @@
 package io.grapevine.it;
 
 import io.grapevine.testkit.Maven;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
  * Builds and tests the projects below {@code integrations} and {@code src/it} against what {@code mvn pre-integration-test -Dall} has installed in
  * {@code target/local-repository}.
  */
+@SecondStage
 class IntegrationsIT {
 
     @Test

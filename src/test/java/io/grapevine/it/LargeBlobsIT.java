@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a blob that is larger than the heaps of the processes. {@code -Dgrapevine.blobs.bytes=1073741824} makes it as large as a blob may be. */
+@SecondStage
 class LargeBlobsIT {
 
     private static final int NODES = 3;

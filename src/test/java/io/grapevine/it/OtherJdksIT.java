@@ -3,6 +3,7 @@ package io.grapevine.it;
 import io.grapevine.testkit.Jvms;
 import io.grapevine.testkit.Maven;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
 /** Builds Grapevine with every JDK of this machine. Libraries may bring other ones, and compilers have other warnings. */
+@SecondStage
 class OtherJdksIT {
 
     @Test

@@ -14,6 +14,7 @@ import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.PreviousVersion;
 import io.grapevine.testkit.Processes;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -366,60 +368,6 @@ class UpgradeIT {
         return labels;
     }
 
-    @Test
-    void nodesOfBothVersionsAnswerEachOthersRequests() {
-        start(0, true);
-        start(1, false);
-        processes.awaitReady(2);
-        for (int node = 0; node < 2; node++) {
-            NodeClient client = processes.client(node);
-            soon().untilAsserted(() -> {
-                assertThat(client.json("/v1/members").findValues("heapBytes")).hasSize(2);
-                assertThat(client.json("/v1/traffic/keys").get("nodes")).hasSize(2);
-                assertThat(client.json("/v1/doctor").toString()).contains("findings").doesNotContain("no-answer", "clocks-differ");
-            });
-        }
-    }
-
-    @Test
-    void upgradesAndRollsBackNodeByNodeWithoutLoss() throws IOException {
-        startPreviousCluster();
-        fill();
-        writeAndLookEverywhere();
-        String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
-        String etag = call(0, "POST", "/v1/atomic/kept?add=7").header("ETag");
-        for (int node = 0; node < NODES; node++) {
-            replace(node, false);
-            writeAndLookEverywhere();
-            expectHeld(node, token);
-            byte[] value = {1};
-            assertThat(processes.client(node).call("PUT", "/v1/entries/counted-" + node, value, "Grapevine-Acks", "all", "Grapevine-Wait", "5s")
-                    .header("Grapevine-Acks")).as("members that hold it, of either version").isEqualTo("3");
-            if (node == 0) {
-                killAndMarkDead(1, true);
-            }
-        }
-        lookAtAllThatWasWritten();
-        soon().until(() -> call(2, "GET", "/v1/locks").statusCode() == 200);
-        assertThat(processes.client(2).json("/v1/atomic").path("keys").findValuesAsText("key")).containsExactly("counted", "kept");
-        assertThat(processes.client(2).json("/v1/locks").path("locks").findValuesAsText("token")).containsExactly(token);
-        expectHeld(2, token);
-        assertThat(call(1, "GET", "/v1/atomic/kept").header("ETag")).isEqualTo(etag);
-        assertThat(Long.parseLong(token(call(1, "POST", "/v1/locks/later")))).isGreaterThan(Long.parseLong(token));
-        for (int node = 0; node < NODES; node++) {
-            NodeClient client = processes.client(node);
-            for (String reason : List.of("version", "forged", "malformed")) {
-                assertThat(client.metric("grapevine_messages_refused_total{reason=\"" + reason + "\"}"))
-                        .as("every node understands every message: %s", reason).isZero();
-            }
-            soon().untilAsserted(() -> assertThat(labels(client)).containsExactly("zone=0", "zone=1", "zone=2"));
-        }
-        replace(0, true);
-        expectHeld(0, token);
-        writeAndLookEverywhere();
-        lookAtAllThatWasWritten();
-    }
-
     /** The nodes keep their disks, so each version opens the files of the other: after a stop, and after a crash. */
     @Test
     void upgradesAndRollsBackBothKindsOfKeysOnDisks() throws IOException {
@@ -459,134 +407,247 @@ class UpgradeIT {
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 
-    @Test
-    void keysThatAnIsolatedNodeCreatesAfterTheirExpirySurviveBesideOlderNodes() throws IOException {
-        for (int node = 0; node < NODES; node++) {
-            start(node, node == 0);
-        }
-        processes.awaitReady(NODES);
-        List<String> keys = List.of("string", "counter");
-        try (Jedis old = redis(0); Jedis isolated = redis(2)) {
-            keys.forEach(key -> old.set(key, "7", SetParams.setParams().px(2_000)));
-            processes.awaitEqual(NODES);
-            call(2, "POST", "/v1/cluster/disconnect");
-            soon().until(() -> keys.stream().noneMatch(key -> old.exists(key) || isolated.exists(key)));
-            assertThat(isolated.set("string", "1", SetParams.setParams().nx())).isEqualTo("OK");
-            assertThat(isolated.incr("counter")).isOne();
+    @Nested
+    @SecondStage
+    class FurtherCases {
 
-            call(2, "POST", "/v1/cluster/connect");
-            processes.awaitReady(NODES);
-            processes.awaitEqual(NODES);
-
-            assertThat(keys).map(old::get).containsExactly("1", "1");
-        }
-    }
-
-    @Test
-    void grantsTheFirstLockOfAClusterDuringTheUpgrade() throws IOException {
-        for (int node = 0; node < NODES; node++) {
-            start(node, node == 0);
-        }
-        processes.awaitReady(NODES);
-        writeAtomicKey(0);
-        expectHeld(1, token(call(2, "POST", "/v1/locks/held?ttl=1h")));
-    }
-
-    /** The quorum that remains has a node of each version at some step of the upgrade, and of the rollback. */
-    @Test
-    void strongKeysStayAvailableAndCompleteUnderLoadAlthoughNodesAreKilled() throws IOException {
-        disks = directory.resolve("disks");
-        startPreviousCluster();
-        String token = takeLocks();
-        try (StrongClients clients = new StrongClients(redisPorts)) {
-            clients.awaitProgress();
-            replaceUnderLoad(clients, token, 0, this::stop, false);
-            replaceUnderLoad(clients, token, 1, this::kill, false);
-            renameAndScanAtAllNodes();
-            replaceUnderLoad(clients, token, 2, this::stop, false);
-            replaceUnderLoad(clients, token, 0, this::kill, true);
-            replaceUnderLoad(clients, token, 1, this::stop, true);
-            clients.check();
-        }
-        expectLocks(token);
-        assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
-    }
-
-    /** Followers report their reads to the leader if keys may be evicted, whatever its version and config. */
-    @Test
-    void movesToTheStrongSectionDuringTheUpgrade() throws IOException {
-        disks = directory.resolve("disks");
-        startPreviousCluster();
-        configChange = config -> {
-            config.redis().remove(List.of("strong", "atomic"));
-            config.strong().put("evictionPolicy", "volatile-lru").putArray("keys").add("q:*").add("lock:");
-        };
-        try (StrongClients clients = new StrongClients(redisPorts)) {
-            for (int node = 0; node < NODES; node++) {
-                awaitVoters();
-                clients.setRestarting(node);
-                stop(node);
-                start(node, false).awaitReady();
-                clients.setRestarting(StrongClients.NO_NODE);
-                clients.awaitProgress();
-                try (Jedis redis = redis(node)) {
-                    redis.set("q:page", "read");
-                    IntStream.range(0, 100).forEach(read -> assertThat(redis.get("q:page")).isEqualTo("read"));
-                }
-                clients.awaitProgress();
+        @Test
+        void nodesOfBothVersionsAnswerEachOthersRequests() {
+            start(0, true);
+            start(1, false);
+            processes.awaitReady(2);
+            for (int node = 0; node < 2; node++) {
+                NodeClient client = processes.client(node);
+                soon().untilAsserted(() -> {
+                    assertThat(client.json("/v1/members").findValues("heapBytes")).hasSize(2);
+                    assertThat(client.json("/v1/traffic/keys").get("nodes")).hasSize(2);
+                    assertThat(client.json("/v1/doctor").toString())
+                            .contains("findings").doesNotContain("no-answer", "clocks-differ");
+                });
             }
-            clients.check();
         }
-        assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
-    }
 
-    @Test
-    void eachVersionOpensTheFilesOfAClusterOfTheOtherThatCrashedOrStopped() throws IOException {
-        disks = directory.resolve("disks");
-        startPreviousCluster();
-        String token = takeLocks();
-        try (StrongClients clients = new StrongClients(redisPorts)) {
-            clients.awaitProgress();
-            clients.check();
-            restartAll(this::kill, false);
-            clients.check();
+        @Test
+        void upgradesAndRollsBackNodeByNodeWithoutLoss() throws IOException {
+            startPreviousCluster();
             fill();
             writeAndLookEverywhere();
-            addWithRetryHeaders();
-            restartAll(this::stop, true);
-            clients.check();
+            String token = token(call(0, "POST", "/v1/locks/held?ttl=1h"));
+            String etag = call(0, "POST", "/v1/atomic/kept?add=7").header("ETag");
+            for (int node = 0; node < NODES; node++) {
+                replace(node, false);
+                writeAndLookEverywhere();
+                expectHeld(node, token);
+                byte[] value = {1};
+                assertThat(processes.client(node).call("PUT", "/v1/entries/counted-" + node, value,
+                                "Grapevine-Acks", "all", "Grapevine-Wait", "5s")
+                        .header("Grapevine-Acks")).as("members that hold it, of either version").isEqualTo("3");
+                if (node == 0) {
+                    killAndMarkDead(1, true);
+                }
+            }
             lookAtAllThatWasWritten();
+            soon().until(() -> call(2, "GET", "/v1/locks").statusCode() == 200);
+            assertThat(processes.client(2).json("/v1/atomic").path("keys").findValuesAsText("key"))
+                    .containsExactly("counted", "kept");
+            assertThat(processes.client(2).json("/v1/locks").path("locks").findValuesAsText("token"))
+                    .containsExactly(token);
+            expectHeld(2, token);
+            assertThat(call(1, "GET", "/v1/atomic/kept").header("ETag")).isEqualTo(etag);
+            assertThat(Long.parseLong(token(call(1, "POST", "/v1/locks/later")))).isGreaterThan(Long.parseLong(token));
+            for (int node = 0; node < NODES; node++) {
+                NodeClient client = processes.client(node);
+                for (String reason : List.of("version", "forged", "malformed")) {
+                    assertThat(client.metric("grapevine_messages_refused_total{reason=\"" + reason + "\"}"))
+                            .as("every node understands every message: %s", reason).isZero();
+                }
+                soon().untilAsserted(() -> assertThat(labels(client)).containsExactly("zone=0", "zone=1", "zone=2"));
+            }
+            replace(0, true);
+            expectHeld(0, token);
             writeAndLookEverywhere();
-            restartAll(this::stop, false);
             lookAtAllThatWasWritten();
-            expectFilled(0);
-            addWithRetryHeaders();
-            restartAll(this::kill, true);
-            clients.check();
         }
-        expectLocks(token);
+
+        @Test
+        void keysThatAnIsolatedNodeCreatesAfterTheirExpirySurviveBesideOlderNodes() throws IOException {
+            for (int node = 0; node < NODES; node++) {
+                start(node, node == 0);
+            }
+            processes.awaitReady(NODES);
+            List<String> keys = List.of("string", "counter");
+            try (Jedis old = redis(0); Jedis isolated = redis(2)) {
+                keys.forEach(key -> old.set(key, "7", SetParams.setParams().px(2_000)));
+                processes.awaitEqual(NODES);
+                call(2, "POST", "/v1/cluster/disconnect");
+                soon().until(() -> keys.stream().noneMatch(key -> old.exists(key) || isolated.exists(key)));
+                assertThat(isolated.set("string", "1", SetParams.setParams().nx())).isEqualTo("OK");
+                assertThat(isolated.incr("counter")).isOne();
+
+                call(2, "POST", "/v1/cluster/connect");
+                processes.awaitReady(NODES);
+                processes.awaitEqual(NODES);
+
+                assertThat(keys).map(old::get).containsExactly("1", "1");
+            }
+        }
+
+        @Test
+        void grantsTheFirstLockOfAClusterDuringTheUpgrade() throws IOException {
+            for (int node = 0; node < NODES; node++) {
+                start(node, node == 0);
+            }
+            processes.awaitReady(NODES);
+            writeAtomicKey(0);
+            expectHeld(1, token(call(2, "POST", "/v1/locks/held?ttl=1h")));
+        }
+
+        /** The quorum that remains has a node of each version at some step of the upgrade, and of the rollback. */
+        @Test
+        void strongKeysStayAvailableAndCompleteUnderLoadAlthoughNodesAreKilled() throws IOException {
+            disks = directory.resolve("disks");
+            startPreviousCluster();
+            String token = takeLocks();
+            try (StrongClients clients = new StrongClients(redisPorts)) {
+                clients.awaitProgress();
+                replaceUnderLoad(clients, token, 0, UpgradeIT.this::stop, false);
+                replaceUnderLoad(clients, token, 1, UpgradeIT.this::kill, false);
+                renameAndScanAtAllNodes();
+                replaceUnderLoad(clients, token, 2, UpgradeIT.this::stop, false);
+                replaceUnderLoad(clients, token, 0, UpgradeIT.this::kill, true);
+                replaceUnderLoad(clients, token, 1, UpgradeIT.this::stop, true);
+                clients.check();
+            }
+            expectLocks(token);
+            assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+        }
+
+        /** Followers report their reads to the leader if keys may be evicted, whatever its version and config. */
+        @Test
+        void movesToTheStrongSectionDuringTheUpgrade() throws IOException {
+            disks = directory.resolve("disks");
+            startPreviousCluster();
+            configChange = config -> {
+                config.redis().remove(List.of("strong", "atomic"));
+                config.strong().put("evictionPolicy", "volatile-lru").putArray("keys").add("q:*").add("lock:");
+            };
+            try (StrongClients clients = new StrongClients(redisPorts)) {
+                for (int node = 0; node < NODES; node++) {
+                    awaitVoters();
+                    clients.setRestarting(node);
+                    stop(node);
+                    start(node, false).awaitReady();
+                    clients.setRestarting(StrongClients.NO_NODE);
+                    clients.awaitProgress();
+                    try (Jedis redis = redis(node)) {
+                        redis.set("q:page", "read");
+                        IntStream.range(0, 100).forEach(read -> assertThat(redis.get("q:page")).isEqualTo("read"));
+                    }
+                    clients.awaitProgress();
+                }
+                clients.check();
+            }
+            assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
+        }
+
+        @Test
+        void eachVersionOpensTheFilesOfAClusterOfTheOtherThatCrashedOrStopped() throws IOException {
+            disks = directory.resolve("disks");
+            startPreviousCluster();
+            String token = takeLocks();
+            try (StrongClients clients = new StrongClients(redisPorts)) {
+                clients.awaitProgress();
+                clients.check();
+                restartAll(UpgradeIT.this::kill, false);
+                clients.check();
+                fill();
+                writeAndLookEverywhere();
+                addWithRetryHeaders();
+                restartAll(UpgradeIT.this::stop, true);
+                clients.check();
+                lookAtAllThatWasWritten();
+                writeAndLookEverywhere();
+                restartAll(UpgradeIT.this::stop, false);
+                lookAtAllThatWasWritten();
+                expectFilled(0);
+                addWithRetryHeaders();
+                restartAll(UpgradeIT.this::kill, true);
+                clients.check();
+            }
+            expectLocks(token);
+        }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"d1f46f1d", "56d1196f"})
-    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "compiles other releases")
-    void opensTheFilesOfAnOlderRelease(String release) throws IOException, InterruptedException {
-        older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve(release)), release);
-        disks = directory.resolve("disks");
-        startPreviousCluster();
-        String token = takeLocks();
-        fill();
-        writeAndLookEverywhere();
-        try (StrongClients clients = new StrongClients(redisPorts)) {
-            clients.awaitProgress();
-            clients.check();
-            restartAll(this::stop, false);
-            clients.check();
+    /** Each case compiles another release, so they need a long run or {@code -Dgrapevine.olderReleases}. */
+    @Nested
+    @SecondStage
+    @EnabledIf("isRequested")
+    class OlderReleases {
+
+        static boolean isRequested() {
+            return System.getProperty("grapevine.olderReleases", System.getProperty("grapevine.long")) != null;
         }
-        expectFilled(0);
-        lookAtAllThatWasWritten();
-        writeAndLookEverywhere();
-        expectLocks(token);
+
+        @ParameterizedTest
+        @ValueSource(strings = {"d1f46f1d", "56d1196f", "36400ec5"})
+        void opensTheFilesOfAnOlderRelease(String release) throws IOException, InterruptedException {
+            older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve(release)), release);
+            disks = directory.resolve("disks");
+            startPreviousCluster();
+            String token = takeLocks();
+            fill();
+            writeAndLookEverywhere();
+            try (StrongClients clients = new StrongClients(redisPorts)) {
+                clients.awaitProgress();
+                clients.check();
+                restartAll(UpgradeIT.this::stop, false);
+                clients.check();
+            }
+            expectFilled(0);
+            lookAtAllThatWasWritten();
+            writeAndLookEverywhere();
+            expectLocks(token);
+        }
+
+        /** Voters of build 3aaaa3df give up their seats when a majority stops, so only the last node has all jobs. */
+        @Test
+        void opensTheFilesOfAGroupThatHasShrunkToOneVoterInAnyOrder() throws IOException, InterruptedException {
+            older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve("3aaaa3df")), "3aaaa3df");
+            Path stopped = directory.resolve("disks");
+            disks = stopped;
+            startPreviousCluster();
+            String token = takeLocks();
+            List<String> jobs = new ArrayList<>();
+            for (int node = 0; node < NODES; node++) {
+                if (node == NODES - 1) {
+                    soon().until(() -> processes.client(NODES - 1).metric("grapevine_strong_voters") == 1);
+                }
+                String job = "job-" + node;
+                try (Jedis redis = redis(node)) {
+                    soon().ignoreException(JedisDataException.class)
+                            .untilAsserted(() -> redis.zadd("q:jobs", 0, job));
+                }
+                jobs.add(job);
+                stop(node);
+            }
+            for (String order : START_ORDERS.split(",", -1)) {
+                disks = copy(stopped, directory.resolve("disks-" + order));
+                int[] nodes = order.chars().map(digit -> digit - '0').toArray();
+                start(nodes[0], false).awaitOutput("event=strong-log-loaded");
+                start(nodes[1], false);
+                expectJobsOrRefusal(nodes[1], jobs);
+                start(nodes[2], false);
+                processes.awaitReady(NODES);
+                awaitVoters();
+                for (int node : nodes) {
+                    try (Jedis redis = redis(node)) {
+                        assertThat(redis.zrange("q:jobs", 0, -1)).as("the start order %s", order).isEqualTo(jobs);
+                    }
+                }
+                expectLocks(token);
+                IntStream.of(nodes).forEach(UpgradeIT.this::kill);
+            }
+        }
     }
 
     private void restartAll(IntConsumer ending, boolean byPrevious) {
@@ -594,46 +655,6 @@ class UpgradeIT {
         IntStream.range(0, NODES).forEach(node -> start(node, byPrevious));
         processes.awaitReady(NODES);
         awaitVoters();
-    }
-
-    /** Voters of build 3aaaa3df give up their seats when a majority stops, so only the last node has all jobs. */
-    @Test
-    @EnabledIfSystemProperty(named = "grapevine.long", matches = ".*", disabledReason = "compiles another release")
-    void opensTheFilesOfAGroupThatHasShrunkToOneVoterInAnyOrder() throws IOException, InterruptedException {
-        older = PreviousVersion.compiledInto(Files.createDirectory(directory.resolve("3aaaa3df")), "3aaaa3df");
-        Path stopped = directory.resolve("disks");
-        disks = stopped;
-        startPreviousCluster();
-        String token = takeLocks();
-        List<String> jobs = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
-            if (node == NODES - 1) {
-                soon().until(() -> processes.client(NODES - 1).metric("grapevine_strong_voters") == 1);
-            }
-            String job = "job-" + node;
-            try (Jedis redis = redis(node)) {
-                soon().ignoreException(JedisDataException.class).untilAsserted(() -> redis.zadd("q:jobs", 0, job));
-            }
-            jobs.add(job);
-            stop(node);
-        }
-        for (String order : START_ORDERS.split(",", -1)) {
-            disks = copy(stopped, directory.resolve("disks-" + order));
-            int[] nodes = order.chars().map(digit -> digit - '0').toArray();
-            start(nodes[0], false).awaitOutput("event=strong-log-loaded");
-            start(nodes[1], false);
-            expectJobsOrRefusal(nodes[1], jobs);
-            start(nodes[2], false);
-            processes.awaitReady(NODES);
-            awaitVoters();
-            for (int node : nodes) {
-                try (Jedis redis = redis(node)) {
-                    assertThat(redis.zrange("q:jobs", 0, -1)).as("the start order %s", order).isEqualTo(jobs);
-                }
-            }
-            expectLocks(token);
-            IntStream.of(nodes).forEach(this::kill);
-        }
     }
 
     /** The log has only a reference for the renamed value, and each call of the scan goes to another node. */

@@ -13,6 +13,7 @@ import io.grapevine.testkit.Http2Client;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.TestSize;
 import java.io.EOFException;
 import java.io.IOException;
@@ -21,10 +22,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A full node with the memory of a small or default pod takes the {@link RouteLoad}. Every request gets a whole answer
@@ -37,9 +37,22 @@ final class RouteLimitsIT {
     private static final Call UPLOAD =
             Call.of("upload", "POST /v1/batch/put", () -> " ".repeat(1_500_000)).cached();
 
-    @ParameterizedTest
-    @ValueSource(longs = {256 << 20, 1 << 30})
-    void aFullPodAnswersEveryRouteAtItsLimits(long limitBytes, @TempDir Path directory) throws Exception {
+    @Test
+    void aFullSmallPodAnswersEveryRouteAtItsLimits(@TempDir Path directory) throws Exception {
+        loadEveryRoute(256 << 20, directory);
+    }
+
+    @Nested
+    @SecondStage
+    final class LargePod {
+
+        @Test
+        void answersEveryRouteAtItsLimitsWhenFull(@TempDir Path directory) throws Exception {
+            loadEveryRoute(1 << 30, directory);
+        }
+    }
+
+    private static void loadEveryRoute(long limitBytes, Path directory) throws Exception {
         List<Integer> ports = Ports.free(3);
         try (NodeProcess node = start(limitBytes, directory, ports)) {
             node.awaitReady();

@@ -2,6 +2,7 @@ package io.grapevine.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.testkit.SecondStage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code -Dgrapevine.mutants.clean=20} runs so many seeds with the unchanged code for each mutant; 0 is one, and none where other
  * tests run the same check.
  */
+@SecondStage
 final class MutantsLaws {
 
     private static final int MOST_SEEDS = Integer.getInteger("grapevine.mutants.seeds", 500);

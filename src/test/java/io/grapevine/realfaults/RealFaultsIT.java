@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Namespaces;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.SmallDisks;
+import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class RealFaultsIT {
 
     private static final int NODES = 5;
     private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.faults.minutes", "1"));
-    private static final long SEED = Long.getLong("grapevine.faults.seed", System.nanoTime() & 0xffff_ffffL);
+    private static final long SEED = Long.getLong("grapevine.faults.seed", TestSize.seed(1));
     private static final Path RESULTS = Path.of("target", "faults");
     /** The pause without faults before each round, in which all answers must be in time. */
     private static final long CALM_MILLIS = 4_000;

@@ -32,7 +32,7 @@ public final class NotTested {
         System.out.println();
         if (args[0].equals("quick")) {
             System.out.println("Not tested: what takes long, such as most tests with processes, upgrades, faults of networks and disks, and other programs. "
-                    + ".ci/run runs all tests, in about an hour.");
+                    + ".ci/run all runs all tests, in about an hour.");
         }
         if (!skipped.isEmpty()) {
             System.out.println("Not tested, because this machine lacks something:");

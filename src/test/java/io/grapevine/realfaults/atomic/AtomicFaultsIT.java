@@ -25,6 +25,8 @@ import io.grapevine.testkit.Links;
 import io.grapevine.testkit.Namespaces;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
+import io.grapevine.testkit.TestSize;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,12 +48,13 @@ import org.junit.jupiter.api.io.TempDir;
  * AtomicHistory} judges what they saw. {@code -Dgrapevine.atomic.rounds=20} makes it a long run, {@code -Dgrapevine.atomic.seed} repeats
  * its order of faults.
  */
+@SecondStage
 final class AtomicFaultsIT {
 
     private static final int NODES = 4;
     private static final int VOTERS = 3;
     private static final int ROUNDS = Integer.getInteger("grapevine.atomic.rounds", 1);
-    private static final long SEED = Long.getLong("grapevine.atomic.seed", System.nanoTime() & 0xffff_ffffL);
+    private static final long SEED = Long.getLong("grapevine.atomic.seed", TestSize.seed(1));
     /** Enough to be in many of the registers. */
     private static final int LASTING_KEYS = 200;
 

@@ -3,6 +3,7 @@ package io.grapevine.redis.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.SecondStage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a cache and a queue on the same strong keys. Pages of three times the memory cause no error, and evict no job and no protected lock. */
+@SecondStage
 class CacheAndQueueIT {
 
     private static final int MAX_BYTES = 4 << 20;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Real clients count while their node is restarted, pauses, is killed, or falls silent. Each has to go on. The test prints how long they have waited. */
+@SecondStage
 class FailoverClientsIT {
 
     private static final int NODES = 3;

@@ -10,6 +10,7 @@ import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
+import io.grapevine.testkit.SecondStage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import redis.clients.jedis.Jedis;
  * go on. The test prints how long they have waited. It takes minutes, so it runs only with {@code -Dgrapevine.long}.
  */
 @EnabledIfSystemProperty(named = "grapevine.long", matches = "(?!false$).*")
+@SecondStage
 class PartitionedClientsIT {
 
     private static final int NODES = 3;
@@ -40,7 +42,7 @@ class PartitionedClientsIT {
 
     @TempDir
     private Path directory;
-    private final Namespaces network = Namespaces.make(NODES, new Random());
+    private final Namespaces network = Namespaces.make(NODES, new Random(1));
     private final List<NodeProcess> nodes = new ArrayList<>();
     private final CountingClients clients = new CountingClients();
 

@@ -7,6 +7,7 @@ import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs BullMQ, bee-queue, groupmq, RQ and Celery with a worker at each of three nodes, and kills the primary as often as {@code -Dgrapevine.kills} says. With
  * {@code -Dgrapevine.kills.redis=true}, the same programs use a redis-server that restarts from its append-only file, to compare.
  */
+@SecondStage
 class QueueFailoverIT {
 
     private static final int NODES = 3;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
+import io.grapevine.testkit.SecondStage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs libraries that need one server, with workers on three nodes: each job is done once, and each limit holds. */
+@SecondStage
 class QueueLibrariesIT {
 
     private static final int NODES = 3;

@@ -8,6 +8,7 @@ import io.grapevine.testkit.NodeProcess;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Processes;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.TestSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import redis.clients.jedis.Jedis;
  * Two web shops keep their sessions in one node, with Spring Session and with connect-redis, while other nodes are killed and restarted. {@code
  * -Dgrapevine.sessions.seconds=60} makes it a longer run.
  */
+@SecondStage
 class SessionStoresIT {
 
     private static final Duration LENGTH = Duration.ofSeconds(Integer.getInteger("grapevine.sessions.seconds", 0));

@@ -8,6 +8,7 @@ import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.SecondStage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers whose source restarts, hides keys or is the wrong thing, and whose destination is full. */
+@SecondStage
 class TransferFaultsIT {
 
     @TempDir

@@ -9,6 +9,7 @@ import io.grapevine.redis.RealRedis;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.TestCertificate;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@code grapevine import} and {@code export} with real servers: the {@code redis-server} of the PATH, which may be one of Valkey. {@code -Dgrapevine.transfer.keys}
  * says how many keys each of three databases has.
  */
+@SecondStage
 class TransferIT {
 
     private static final int KEYS = Integer.getInteger("grapevine.transfer.keys", TestSize.of(100, 70_000));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.grapevine.testkit.SecondStage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The memory estimate of {@code import --check}, and values that are too large for one {@code RESTORE}. */
+@SecondStage
 class TransferSizesIT {
 
     private static final Pattern NEEDED = Pattern.compile("need about ([\\d,]+) ([KM])iB");

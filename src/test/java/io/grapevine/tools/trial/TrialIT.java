@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.testkit.Elections;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.SecondStage;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.cli.OpenNodeBackups;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>At the end, it reports how many terms the elections needed. That depends on the machine, so it fails for it only with {@code -Dgrapevine.trial.maxTerms=2}.
  */
+@SecondStage
 final class TrialIT {
 
     private static final double MINUTES = Double.parseDouble(System.getProperty("grapevine.trial.minutes", "0.5"));
