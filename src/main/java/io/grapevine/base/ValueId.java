@@ -17,8 +17,17 @@ import java.util.stream.Stream;
  * @param endedUntil the values that began up to this timestamp were overwritten or removed; 0 if none is known to be.
  *     For the tombstone of a removed value, this includes the value itself
  * @param expiredTtls the ids of the TTLs that had run out when this value began, in ascending order
+ * @param firstCreated when the oldest part of the value was really created; the first beginning unless it is backdated
+ * @param created the same for the newest part
  */
-public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long endedUntil, List<Long> expiredTtls) {
+public record ValueId(
+        List<Long> beginnings,
+        long run,
+        boolean isExclusive,
+        long endedUntil,
+        List<Long> expiredTtls,
+        long firstCreated,
+        long created) {
 
     /** Past it, the oldest beginnings are dropped, and a late touch of those values does not reach the merged one. */
     private static final int MAX_BEGINNINGS = 16;
@@ -27,12 +36,18 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
 
     /** The value of a put. */
     public static ValueId ofPut(long timestamp, Origin origin) {
-        return new ValueId(List.of(timestamp), origin.low(), true, timestamp - 1, List.of());
+        return new ValueId(List.of(timestamp), origin.low(), true, timestamp - 1, List.of(), timestamp, timestamp);
     }
 
     /** A value that merges with others of its type. */
     public static ValueId ofChange(long timestamp, long endedUntil, List<Long> expiredTtls) {
-        return new ValueId(List.of(timestamp), 0, false, endedUntil, latest(expiredTtls, List.of(), MAX_EXPIRED_TTLS));
+        List<Long> ttls = latest(expiredTtls, List.of(), MAX_EXPIRED_TTLS);
+        return new ValueId(List.of(timestamp), 0, false, endedUntil, ttls, timestamp, timestamp);
+    }
+
+    /** This new value, with the real time of its creation. */
+    public ValueId createdAt(long timestamp) {
+        return new ValueId(beginnings, run, isExclusive, endedUntil, expiredTtls, timestamp, timestamp);
     }
 
     /** The timestamp by which the value ranks against others. A merged value must not rank below any of its parts. */
@@ -82,17 +97,20 @@ public record ValueId(List<Long> beginnings, long run, boolean isExclusive, long
                 run,
                 isExclusive || other.isExclusive,
                 Math.max(endedUntil, other.endedUntil),
-                latest(expiredTtls, other.expiredTtls, MAX_EXPIRED_TTLS));
+                latest(expiredTtls, other.expiredTtls, MAX_EXPIRED_TTLS),
+                Math.min(firstCreated, other.firstCreated),
+                Math.max(created, other.created));
     }
 
     /** The value that replaces all content of this one, and goes on sharing its TTL. */
     public ValueId overwrittenAt(long timestamp) {
-        return new ValueId(List.of(firstBegan(), timestamp), run, true, timestamp - 1, List.of());
+        return new ValueId(
+                List.of(firstBegan(), timestamp), run, true, timestamp - 1, List.of(), firstCreated, timestamp);
     }
 
     /** The name of a tombstone that ends this value. */
     public ValueId ended() {
-        return new ValueId(beginnings, run, false, began(), List.of());
+        return new ValueId(beginnings, run, false, began(), List.of(), firstCreated, created);
     }
 
     private static List<Long> latest(List<Long> some, List<Long> more, int limit) {

@@ -396,7 +396,8 @@ final class EntryStore implements EntrySlots.Owner {
     /** See {@link TypedEntries#expiredIds}. */
     Stream<ValueId> expiredIds(Key key) {
         Stream<ValueId> lapsed = origins.lapsed().records().of(key.hash()).stream()
-                .map(lapse -> new ValueId(List.of(lapse.began), 0, lapse.isExclusive, 0, List.of()));
+                .map(lapse -> new ValueId(
+                        List.of(lapse.began), 0, lapse.isExclusive, 0, List.of(), lapse.began, lapse.began));
         return Stream.concat(expiredOf(key).stream().map(values::idOf), lapsed);
     }
 

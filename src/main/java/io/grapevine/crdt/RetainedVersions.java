@@ -173,7 +173,7 @@ public final class RetainedVersions {
 
     /** A put that has kept a TTL counts from when that TTL was set. */
     private long firstWrite(Entry entry) {
-        return Math.min(values.idOf(entry).firstBegan(), entry.touch());
+        return Math.min(values.idOf(entry).firstCreated(), entry.touch());
     }
 
     private void release(Dot dot) {

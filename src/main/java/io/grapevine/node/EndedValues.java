@@ -125,7 +125,7 @@ public final class EndedValues {
     void onRemoved(Entry entry) {
         ValueId id = map.values().idOf(entry);
         boolean endsValue = !entry.isEmptied() && !TypedCopies.typeOf(entry).isCollection();
-        remove(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstBegan());
+        remove(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstCreated());
         addWrites(entry);
     }
 
@@ -154,7 +154,7 @@ public final class EndedValues {
     }
 
     private boolean mayBeHeldByAbsent(Entry entry) {
-        return removals.isRetaining() && map.values().idOf(entry).firstBegan() <= lostTimestamp;
+        return removals.isRetaining() && map.values().idOf(entry).firstCreated() <= lostTimestamp;
     }
 
     private boolean isLaterValue(Entry successor, Entry entry) {
@@ -180,7 +180,7 @@ public final class EndedValues {
     /** Notes that a value may expire here before it does at the peers. */
     void onTtlShortened(long keyHash, ValueId value) {
         long id = ContentHash.of(keyHash, SHORTENED, 0);
-        removals.putValue(Kind.SUPERSEDED, id, value.began(), value.firstBegan() <= lostTimestamp);
+        removals.putValue(Kind.SUPERSEDED, id, value.began(), value.firstCreated() <= lostTimestamp);
     }
 
     boolean wasTtlShortened(long keyHash, ValueId value) {

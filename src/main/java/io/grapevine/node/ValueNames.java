@@ -46,7 +46,7 @@ public final class ValueNames {
             // A tombstone that the change has merged may be staged, and so in no record yet.
             long endedUntil = Math.max(ended.endedUntil(key.hash()), value.endedUntil());
             long began = stale.beginning(now, key, write.timestamp(), endedUntil);
-            return value.named(ValueId.ofChange(began, endedUntil, expiredTtls));
+            return value.named(ValueId.ofChange(began, endedUntil, expiredTtls).createdAt(write.timestamp()));
         }
         return isPut ? value.named(idOf(shown).overwrittenAt(write.timestamp())) : continued(shown, value);
     }

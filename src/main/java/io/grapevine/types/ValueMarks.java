@@ -11,6 +11,8 @@ import java.util.List;
  * <pre>
  * since          run   last write        meaning
  * 2              -2    a timestamp - 1   the first beginning. Without this mark, it is the first write of all
+ * 3              -3    a timestamp       the creation. Without this mark, it is the last beginning
+ * 4              -3    a timestamp       the first creation, unless that follows from the other marks
  * a timestamp    -3    the same          a further beginning
  * a timestamp    -4    the same          a beginning by a put, which has ended all earlier values
  * a timestamp    -5    the same          the values that began up to then have ended
@@ -26,6 +28,10 @@ final class ValueMarks {
     private static final long PUT = -4;
     private static final long ENDED = -5;
     private static final long EXPIRED = -6;
+
+    // Build 1dbdba4e ignores these two, because they would be beginnings before the first one.
+    private static final Writer CREATED = new Writer(3, BEGINNING);
+    private static final Writer FIRST_CREATED = new Writer(4, BEGINNING);
 
     private ValueMarks() {}
 
@@ -61,7 +67,18 @@ final class ValueMarks {
             }
         }
         long endedUntil = Math.min(Math.max(ended, put - 1), isEmpty ? began : began - 1);
-        return new ValueId(beginnings, firstRun, put > 0, endedUntil, expiredTtls);
+        long created = lastOr(writers, CREATED, began);
+        long firstCreated = lastOr(writers, FIRST_CREATED, impliedFirstCreation(beginnings, created));
+        return new ValueId(beginnings, firstRun, put > 0, endedUntil, expiredTtls, firstCreated, created);
+    }
+
+    private static long lastOr(Writers writers, Writer mark, long otherwise) {
+        int index = writers.indexOf(mark);
+        return index < 0 ? otherwise : writers.last(index);
+    }
+
+    private static long impliedFirstCreation(List<Long> beginnings, long created) {
+        return beginnings.size() == 1 ? created : beginnings.get(0);
     }
 
     /** Returns the writers with the marks of this id instead of their own. */
@@ -71,7 +88,13 @@ final class ValueMarks {
         boolean hasPredecessor =
                 id.endedUntil() > 0 && !id.isExclusive() || !id.expiredTtls().isEmpty();
         if ((hasPredecessor || id.firstBegan() != firstWrite(writers)) && id.firstBegan() > BEFORE_FIRST.since()) {
-            marked = marked.join(new Writers(new Writer[] {BEFORE_FIRST}, new long[] {id.firstBegan() - 1}));
+            marked = with(marked, BEFORE_FIRST, id.firstBegan() - 1);
+        }
+        if (id.created() != id.began()) {
+            marked = with(marked, CREATED, id.created());
+        }
+        if (id.firstCreated() != impliedFirstCreation(id.beginnings(), id.created())) {
+            marked = with(marked, FIRST_CREATED, id.firstCreated());
         }
         for (long beginning : id.beginnings()) {
             if (id.isExclusive() && beginning == id.began()) {
@@ -108,6 +131,10 @@ final class ValueMarks {
     }
 
     private static Writers with(Writers writers, long run, long timestamp) {
-        return writers.join(new Writers(new Writer[] {new Writer(timestamp, run)}, new long[] {timestamp}));
+        return with(writers, new Writer(timestamp, run), timestamp);
+    }
+
+    private static Writers with(Writers writers, Writer mark, long last) {
+        return writers.join(new Writers(new Writer[] {mark}, new long[] {Math.max(mark.since(), last)}));
     }
 }

@@ -87,7 +87,7 @@ final class MergedModel {
             MergedStep end = endOf(write, known);
             if (end != null) {
                 return "resurrection: #" + write.number + " was ended by #" + end.number + " (rule 2)";
-            } else if (gone.get(write.number)) {
+            } else if (gone.get(write.number) && !isFieldDueWithinSkew(write, nanos)) {
                 return "resurrection: #" + write.number + " was gone from all nodes (rule 3)";
             } else if (nanos > Math.min(ttls.latestExpiry(write, known), latestFieldExpiry(write, known))) {
                 return "expired value: " + ttls.describe(write, known) + " (rule 4)";
@@ -212,6 +212,12 @@ final class MergedModel {
     }
 
     // ---- hash fields
+
+    /** A node whose wall clock is behind that of the writer shows a field for so much longer. */
+    private boolean isFieldDueWithinSkew(MergedStep write, long nanos) {
+        return history.any(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number
+                && Math.abs(nanos - step.elementDeadlineNanos) <= 2 * MergedOperator.MAX_SKEW_MILLIS * Simulator.MILLI);
+    }
 
     private long latestFieldExpiry(MergedStep write, BitSet known) {
         List<MergedStep> all = history.select(step -> step.kind == Kind.EXPIRE_ELEMENT && step.element == write.number);

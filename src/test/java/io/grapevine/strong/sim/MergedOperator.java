@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MergedOperator {
 
+    /** How far a right wall clock is off, in either direction. */
+    static final long MAX_SKEW_MILLIS = 100;
+
     private static final int ROUNDS = 3;
     private static final long HOUR_MILLIS = 3_600_000;
 
@@ -78,7 +81,7 @@ final class MergedOperator {
         for (Machine machine : cluster.machines) {
             machine.hasDisk = haveDisks;
             machine.prefixes = List.of();
-            machine.clock.setWallOffsetMillis(simulator.random.nextLong(-100, 100));
+            machine.clock.setWallOffsetMillis(simulator.random.nextLong(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS));
         }
         prefixes = simulator.chance(0.08) ? new MovingPrefixes(run) : null;
         simulator.trace.event("RUN", () -> (haveDisks ? "with" : "without") + " disks"

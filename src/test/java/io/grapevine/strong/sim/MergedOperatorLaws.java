@@ -75,6 +75,7 @@ final class MergedOperatorLaws {
     @ParameterizedTest
     @CsvSource({
         "14100073, an addition beside the correction of a removed counter brought its amounts back",
+        "11100231, the model allowed a joining node no clock skew for the deadline of a hash field",
         "771, the model missed that an element keeps the TTL of its removed collection",
         "1344, a tunnel delivered a write after a partition with the TTL from before",
         "933, two concurrent touches had the same timestamp",
