@@ -92,7 +92,7 @@ public sealed interface SnapshotBlock {
         /** No entry has this touch. */
         private static final long REMOVAL_MARK = Envelope.MAX_CLOCK;
 
-        /** The record of a removal, in a form that build 36400ec5 skips. It would refuse a new kind of block. */
+        /** The record of a removal, which snapshots store among the touches. */
         public static TouchedEntry ofRemoval(long id, long stamp) {
             return new TouchedEntry(new Dot(new Origin(id, stamp), 1), REMOVAL_MARK, VersionedEntry.FOREVER);
         }
