@@ -39,6 +39,9 @@ final class StartQuorum {
     private int hereCount;
     private String text = "";
     private boolean told;
+    /** Whether only {@link #expectsPeers} holds the node back. */
+    private boolean awaitsPeers;
+    private boolean hasLoggedAwaitedPeers;
 
     StartQuorum(NodeSettings settings, Membership membership, SeedProbes probes, Now now) {
         this.membership = membership;
@@ -74,6 +77,7 @@ final class StartQuorum {
      * @param unresolved how many seeds have no known address
      */
     @Nullable String judge(Now now, int unresolved) {
+        awaitsPeers = false;
         if (over || !membership.connected()) {
             return null;
         }
@@ -93,7 +97,11 @@ final class StartQuorum {
                 enoughNanos = now.nanos();
             }
             boolean isAnyMissing = missingCount > 0 || expectsPeers && peers.isEmpty();
-            return isAnyMissing && now.nanos() - enoughNanos < joinTimeoutNanos ? WAITS : null;
+            if (isAnyMissing && now.nanos() - enoughNanos < joinTimeoutNanos) {
+                awaitsPeers = missingCount == 0;
+                return awaitsPeers ? "starting: " + awaitedPeersText() : WAITS;
+            }
+            return null;
         }
         missed = true;
         if (text.isEmpty() || here != hereCount || unresolved != unresolvedCount || !silent.equals(missing)) {
@@ -103,6 +111,12 @@ final class StartQuorum {
             text = text();
         }
         return "starting: " + text;
+    }
+
+    private String awaitedPeersText() {
+        return "no other node found, but the config declares several, so this node waits for up to "
+                + Math.max(1, joinTimeoutNanos / 1_000_000_000L) + " s. To run one node, set strong.initialNodes to 1"
+                + " (INITIAL_NODES in the Kubernetes manifests), and name no other node in strong.voters";
     }
 
     private String text() {
@@ -121,8 +135,12 @@ final class StartQuorum {
         return missed && now.nanos() - startedNanos >= ANSWERING_NANOS && membership.peers().isEmpty();
     }
 
-    /** Tells once that others {@linkplain #isOverdue were missing} for long; null if there is nothing to tell. */
+    /** Reports once that the node waits for declared peers, and once that it {@link #isOverdue}; otherwise null. */
     @Nullable NodeEvent pollEvent(Now now) {
+        if (awaitsPeers && !hasLoggedAwaitedPeers && now.nanos() - startedNanos >= ANSWERING_NANOS) {
+            hasLoggedAwaitedPeers = true;
+            return new NodeEvent(NodeEvent.Level.INFO, "awaits-peers", "not ready: " + awaitedPeersText());
+        }
         if (told || !isOverdue(now)) {
             return null;
         }

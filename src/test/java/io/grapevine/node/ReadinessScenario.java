@@ -5,6 +5,7 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.protocol.MemberState;
+import io.grapevine.roster.RosterSettings;
 import io.grapevine.testkit.Slow;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -23,6 +24,19 @@ final class ReadinessScenario {
 
     static NodeSettings mayBeginAlone(NodeSettings given) {
         return given.withBootstrapExpect(1);
+    }
+
+    @Test
+    void aLoneNodeThatExpectsPeersWaitsAndNamesTheSetting() {
+        SimulatedCluster cluster =
+                new SimulatedCluster(1, given -> given.withRoster(new RosterSettings(RosterSettings.NEVER, true)));
+        Member alone = cluster.start(1).get(0);
+        cluster.run(9 * SECOND);
+        assertThat(alone.ready()).isFalse();
+        assertThat(readiness(cluster, alone).reason()).contains("up to 10 s", "strong.initialNodes", "INITIAL_NODES");
+        cluster.await("ready", 3 * SECOND, alone::ready);
+        assertThat(alone.events).filteredOn(event -> event.kind().equals("awaits-peers"))
+                .map(NodeEvent::text).singleElement().asString().contains("INITIAL_NODES");
     }
 
     /** Starts two groups that cannot reach each other, and waits until all nodes are ready. */

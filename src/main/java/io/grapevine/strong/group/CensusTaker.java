@@ -130,7 +130,9 @@ public final class CensusTaker {
     private List<String> shortfall(int nodeCount, long diskCount) {
         int declared = settings.declaredNodes();
         if (settings.initialNodes() > diskCount) {
-            return List.of(settings.initialNodes() - diskCount + " of the " + settings.initialNodes() + " nodes with disks that strong.initialNodes declares");
+            return List.of(settings.initialNodes() - diskCount + " of the " + settings.initialNodes()
+                    + " nodes with disks that strong.initialNodes declares"
+                    + " (INITIAL_NODES in the Kubernetes manifests)");
         }
         return declared > nodeCount ? List.of(declared - nodeCount + " of the " + declared + " nodes that gossip.seeds lists") : List.of();
     }
