@@ -89,6 +89,7 @@ public final class OutgoingWrites {
                 late.onChanged(entry.keyHash());
             }
         }
+        moves.onOwnWrite(change);
         if (hasPeers()) {
             Entry old = change.replaced();
             if (old != null && entry != null) {
@@ -142,12 +143,14 @@ public final class OutgoingWrites {
         return replication.readiness().isConnected() && peerTable.size() > 0;
     }
 
-    /** Runs a step, and evicts after it: {@link Evictor#suspend}. */
+    /** Runs an atomic step, and evicts after it: {@link Evictor#suspend}, {@link PendingMoves#beginStep}. */
     public <T extends @Nullable Object> T withoutEviction(Now now, Supplier<T> step) {
         evictor.suspend();
+        moves.beginStep();
         try {
             return step.get();
         } finally {
+            moves.endStep(now);
             for (int putOff = evictor.resume(); putOff > 0; putOff--) {
                 afterWrite(now);
             }

@@ -203,7 +203,7 @@ public final class Replication {
                 map, replaced, replacedLarge, recentDots, entryFetcher, disseminator, wire, writes::onArrival);
         entryFetcher.setDeltaReceiver(deltaReceiver);
         deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor, writes);
-        pullServer = new PullServer(map, recentDots, replacedLarge, moves, wire, payloadBytes);
+        pullServer = new PullServer(map, recentDots, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
         streamServer = new StreamServer(map, wire, pullServer);
 
         requiredExchanges = new RequiredExchanges(settings, map);
@@ -395,7 +395,8 @@ public final class Replication {
                 queries.onState(peerState, state);
             }
         } else if (message instanceof KeyState state) {
-            if (peerState != null) {
+            // The peer would apply the removal that an answer reports. Without one, it asks again.
+            if (peerState != null && (state.answer() || !moves.withholdsRemoval(state.keyHash()))) {
                 queries.onState(now, peerState, state);
             }
         } else {

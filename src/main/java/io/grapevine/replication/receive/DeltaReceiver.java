@@ -28,6 +28,7 @@ import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -247,8 +248,26 @@ public final class DeltaReceiver {
     }
 
     /** Makes the new entry out of the old one, which may have been replaced here meanwhile. If that has not come yet, the edit waits for it. */
-    void onEdit(Now now, Address from, Edit edit) {
-        Entry old = recent(edit.old());
+    private void onEdit(Now now, Address from, Edit edit) {
+        onEdit(now, from, edit, recent(edit.old()));
+    }
+
+    /** The base versions of these edits, by their dots; null if a new entry cannot be made for lack of one. */
+    @Nullable Map<Dot, Entry> basesOf(List<Edit> edits) {
+        Map<Dot, Entry> bases = new LinkedHashMap<>();
+        for (Edit edit : edits) {
+            Entry base = recent(edit.old());
+            if (base != null) {
+                bases.put(edit.old(), base);
+            } else if (map.dots().state(edit.dot()) == OrMap.State.UNKNOWN) {
+                return null;
+            }
+        }
+        return bases;
+    }
+
+    /** @param old the base version; null if it is not here */
+    void onEdit(Now now, Address from, Edit edit, @Nullable Entry old) {
         if (map.dots().state(edit.dot()) != OrMap.State.UNKNOWN) {
             onAnnouncement(now, from, edit.announcement());
             touchKnown(now, from, edit.dot(), edit.touch(), edit.leftNanos(), edit.hops());

@@ -5,6 +5,7 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Dots;
@@ -364,6 +365,15 @@ public final class EntryFetcher {
                 answered = true;
                 overallRtt.measure(now.nanos() - askedNanos);
             }
+            Map<Dot, Entry> bases = Objects.requireNonNull(deltaReceiver).basesOf(answer.edits());
+            if (bases == null) {
+                // The edit may be the target of a move, whose source is in this answer or a later one. A repeated
+                // request gets whole entries.
+                pulls.abandon(stream);
+                streams.remove(holder, this);
+                askAgain();
+                return;
+            }
             for (VersionedEntry version : answer.live()) {
                 WantedEntry want = wanted.get(version.dot());
                 int hops = want == null ? 0 : want.announcement.hops();
@@ -373,7 +383,7 @@ public final class EntryFetcher {
                 WantedEntry want = wanted.get(edit.dot());
                 // The target of a move comes without being asked for.
                 Edit whole = want == null ? edit : edit.after(want.announcement.kills(), want.announcement.hops());
-                Objects.requireNonNull(deltaReceiver).onEdit(now, from, whole);
+                Objects.requireNonNull(deltaReceiver).onEdit(now, from, whole, bases.get(edit.old()));
             }
             for (Dots dead : answer.dead()) {
                 // What they had replaced dies with the news of their end, which is on its way.

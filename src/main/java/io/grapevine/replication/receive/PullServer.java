@@ -17,6 +17,7 @@ import io.grapevine.replication.common.DotSet;
 import io.grapevine.replication.common.ReplicationOutput;
 import io.grapevine.replication.send.PendingMoves;
 import io.grapevine.replication.send.ReplacedLargeEntries;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,17 +34,21 @@ public final class PullServer {
 
     /** The most datagrams that answer one request. */
     private static final int MAX_ANSWERS = 16;
+
     private static final int OVERHEAD_BYTES = 32;
     /**
      * An upper bound for the encoded size of a dot with an origin of its own. It keeps frames within the memory limit of their
      * reader.
      */
     private static final int DOT_BYTES = Origin.BYTES + 16;
-    /** The source of a move shares a frame with its targets up to this size. Beyond it, they go in earlier frames. */
-    private static final int MAX_MOVE_BYTES = 4 << 20;
+    /** The bounds of {@link #maxMoveBytes}, which is an eighth of the cache. */
+    private static final int LEAST_MOVE_BYTES = 4 << 20;
+
+    private static final int MOST_MOVE_BYTES = 32 << 20;
 
     /** An entry as it is sent: as its edit if there is one, and otherwise whole. */
-    private record Outgoing(Entry entry, VersionedEntry version, @Nullable Edit edit, int bytes) {}
+    private record Outgoing(
+            Entry entry, VersionedEntry version, @Nullable Edit edit, int bytes) {}
 
     private final OrMap map;
     private final RecentDots recentDots;
@@ -51,15 +56,24 @@ public final class PullServer {
     private final PendingMoves moves;
     private final ReplicationOutput wire;
     private final int payloadBytes;
+    /** The source of a move shares a frame with its targets up to this size. Beyond it, they go in earlier frames. */
+    private final long maxMoveBytes;
 
-    public PullServer(OrMap map, RecentDots recentDots, ReplacedLargeEntries replaced, PendingMoves moves,
-            ReplicationOutput wire, int payloadBytes) {
+    public PullServer(
+            OrMap map,
+            RecentDots recentDots,
+            ReplacedLargeEntries replaced,
+            PendingMoves moves,
+            ReplicationOutput wire,
+            int payloadBytes,
+            long cacheBytes) {
         this.map = map;
         this.recentDots = recentDots;
         this.replaced = replaced;
         this.moves = moves;
         this.wire = wire;
         this.payloadBytes = payloadBytes;
+        maxMoveBytes = Math.max(LEAST_MOVE_BYTES, Math.min(MOST_MOVE_BYTES, cacheBytes / 8));
     }
 
     /** Answers a request by datagrams. */
@@ -75,13 +89,43 @@ public final class PullServer {
         return new Walk(pull);
     }
 
+    /**
+     * Splits a slice of a full copy into frames, so that no source of a move arrives before its targets.
+     *
+     * @param sentTargets the targets that the stream has carried, to which this method adds
+     */
+    List<List<Entry>> framesOf(List<Entry> slice, Set<Dot> sentTargets) {
+        List<List<Entry>> frames = new ArrayList<>();
+        List<Entry> others = new ArrayList<>(slice.size());
+        for (Entry entry : slice) {
+            List<Entry> targets = moves.targetsOf(entry);
+            if (targets.isEmpty()) {
+                others.add(entry);
+                continue;
+            }
+            List<Entry> group = new ArrayList<>(targets);
+            group.removeIf(target -> !sentTargets.add(target.dot()));
+            group.add(entry);
+            if (group.stream().mapToLong(Entry::wholeBytes).sum() <= maxMoveBytes) {
+                frames.add(group);
+            } else {
+                group.forEach(each -> frames.add(List.of(each)));
+            }
+        }
+        frames.add(others);
+        return frames;
+    }
+
     /** The position in the dots of one request. */
     public final class Walk {
         private final int request;
         private final List<Dots> dots;
         private final List<Dot> have;
-        /** The key hashes of the targets of moves that this stream has carried. */
-        private final Set<Long> sentTargets = new LinkedHashSet<>();
+        /** The targets of moves that this stream has carried. */
+        private final Set<Dot> sentTargets = new LinkedHashSet<>();
+        /** The rest of a group that is too large for one frame. Its versions were all read at the same moment. */
+        private final ArrayDeque<Entry> splitGroup = new ArrayDeque<>(0);
+
         private int at;
         private int run;
         private long number;
@@ -94,7 +138,7 @@ public final class PullServer {
         }
 
         public boolean isDone() {
-            return at == dots.size();
+            return at == dots.size() && splitGroup.isEmpty();
         }
 
         /** The next answer. It has at most {@code limitBytes}, except that a single larger entry is sent whole over a stream. */
@@ -106,21 +150,27 @@ public final class PullServer {
             List<Edit> edits = new ArrayList<>();
             int bytes = OVERHEAD_BYTES;
             while (!isDone()) {
+                if (!splitGroup.isEmpty()) {
+                    add(now, outgoing(now, splitGroup.remove(), false), live, edits);
+                    break;
+                }
                 Dot dot = new Dot(dots.get(at).origin(), number);
                 Entry entry = entry(now, dot, byDatagram);
                 int size = DOT_BYTES;
                 if (entry != null && !(entry.isEmptied() && moves.withholds(entry.keyHash()))) {
                     List<Outgoing> group = withTargets(now, entry, byDatagram);
-                    boolean fits = !byDatagram || OVERHEAD_BYTES + bytesOf(group) <= limitBytes
-                            && group.stream().allMatch(each -> each.entry.largeValue() == null);
-                    size = fits ? (int) bytesOf(group) : size;
+                    boolean fits = !byDatagram
+                            || OVERHEAD_BYTES + bytesOf(group) <= limitBytes
+                                    && group.stream().allMatch(each -> each.entry.largeValue() == null);
+                    size = fits ? (int) Math.min(bytesOf(group), maxMoveBytes) : size;
                     if (bytes + size > limitBytes && bytes > OVERHEAD_BYTES) {
                         break;
                     }
                     if (!fits) {
                         large.add(dot);
-                    } else if (!add(now, entry, group, byDatagram, live, edits)) {
-                        break;
+                    } else {
+                        addGroup(now, group, byDatagram, live, edits);
+                        moves.onFetched(now, entry.keyHash());
                     }
                 } else {
                     if (bytes + size > limitBytes) {
@@ -134,43 +184,45 @@ public final class PullServer {
             return new PullAnswer(request, live, dead.list(), unknown.list(), large.list(), isDone(), edits);
         }
 
-        /** The entry, after the targets of its moves. If those are too large, only the first of them. */
+        /** The entry, after the targets of its moves. */
         private List<Outgoing> withTargets(Now now, Entry entry, boolean byDatagram) {
             List<Outgoing> group = new ArrayList<>(1);
             for (Entry target : moves.targetsOf(entry)) {
-                if (!sentTargets.contains(target.keyHash()) && !have.contains(target.dot())) {
+                if (!sentTargets.contains(target.dot()) && !have.contains(target.dot())) {
                     group.add(outgoing(now, target, byDatagram));
                 }
             }
             group.add(outgoing(now, entry, byDatagram));
-            return byDatagram || bytesOf(group) <= MAX_MOVE_BYTES ? group : group.subList(0, 1);
+            return group;
         }
 
-        /** Adds a group to an answer. Returns whether it has included the requested entry. */
-        private boolean add(Now now, Entry requested, List<Outgoing> group, boolean byDatagram,
-                List<VersionedEntry> live, List<Edit> edits) {
-            for (Outgoing each : group) {
-                if (each.edit != null) {
-                    edits.add(each.edit);
-                } else {
-                    live.add(each.version);
-                }
-                replaced.addFetched(now, each.entry);
-                if (each.entry.keyHash() == requested.keyHash()) {
-                    moves.onFetched(now, requested.keyHash());
-                    return true;
-                } else if (!byDatagram) {
-                    sentTargets.add(each.entry.keyHash());
-                }
+        private void addGroup(
+                Now now, List<Outgoing> group, boolean byDatagram, List<VersionedEntry> live, List<Edit> edits) {
+            if (!byDatagram) {
+                group.subList(0, group.size() - 1).forEach(target -> sentTargets.add(target.entry.dot()));
             }
-            return false;
+            if (group.size() > 1 && bytesOf(group) > maxMoveBytes) {
+                group.forEach(each -> splitGroup.add(each.entry));
+            } else {
+                group.forEach(each -> add(now, each, live, edits));
+            }
+        }
+
+        private void add(Now now, Outgoing outgoing, List<VersionedEntry> live, List<Edit> edits) {
+            if (outgoing.edit != null) {
+                edits.add(outgoing.edit);
+            } else {
+                live.add(outgoing.version);
+            }
+            replaced.addFetched(now, outgoing.entry);
         }
 
         private Outgoing outgoing(Now now, Entry entry, boolean byDatagram) {
             VersionedEntry version = entry.version(now);
             Edit edit = byDatagram ? null : replaced.edits().edit(map, entry, version, have);
             // To know the exact size of a large value, it would have to be written out.
-            int bytes = edit != null ? WireSizes.of(edit)
+            int bytes = edit != null
+                    ? WireSizes.of(edit)
                     : entry.largeValue() != null ? version.wholeBytes() : WireSizes.of(version);
             return new Outgoing(entry, version, edit, bytes);
         }
@@ -204,7 +256,10 @@ public final class PullServer {
         private boolean hasLater(Entry old) {
             for (Dot dot : have) {
                 Entry known = replaced.recent(map, dot);
-                if (known != null && known.keyHash() == old.keyHash() && dot.origin().equals(old.origin()) && dot.number() > old.number()) {
+                if (known != null
+                        && known.keyHash() == old.keyHash()
+                        && dot.origin().equals(old.origin())
+                        && dot.number() > old.number()) {
                     return true;
                 }
             }

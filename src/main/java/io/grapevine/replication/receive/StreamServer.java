@@ -4,6 +4,7 @@ import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.DeadDotScan;
+import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.FullStateScan;
 import io.grapevine.crdt.OrMap;
@@ -183,6 +184,8 @@ public final class StreamServer {
     private final class Frames {
         private final FullStateScan everything = map.scans().everything();
         private final ArrayDeque<Dots> dead = new ArrayDeque<>();
+        private final ArrayDeque<List<Entry>> nextFrames = new ArrayDeque<>();
+        private final Set<Dot> sentTargets = new LinkedHashSet<>();
         private @Nullable DeadDotScan deadScan;
         private boolean hasBegun;
         private long entries;
@@ -195,8 +198,11 @@ public final class StreamServer {
                 hasBegun = true;
                 return new StreamSeen(List.of(), map.counts().entries(), map.counts().liveBytes());
             }
+            if (nextFrames.isEmpty()) {
+                nextFrames.addAll(donor.framesOf(everything.next(FRAME_BYTES), sentTargets));
+            }
             List<VersionedEntry> versions = new ArrayList<>();
-            for (Entry entry : everything.next(FRAME_BYTES)) {
+            for (Entry entry : nextFrames.remove()) {
                 versions.add(entry.version(now));
             }
             entries += versions.size();

@@ -2,8 +2,10 @@ package io.grapevine.replication.send;
 
 import io.grapevine.base.Now;
 import io.grapevine.store.block.Key;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -94,13 +96,19 @@ final class ChangeBuffer {
 
     /** Queues the changes again that are no longer withheld. Returns whether there were any. */
     boolean resume(LongPredicate isKeyWithheld) {
-        return withheld.values().removeIf(change -> {
-            boolean isFree = !isKeyWithheld.test(change.key.hash());
-            if (isFree) {
+        return resume(new ArrayList<>(withheld.keySet()), isKeyWithheld);
+    }
+
+    /** As {@link #resume(LongPredicate)}, for these keys only. */
+    boolean resume(List<Key> keys, LongPredicate isKeyWithheld) {
+        int countBefore = withheld.size();
+        for (Key key : keys) {
+            PendingChange change = isKeyWithheld.test(key.hash()) ? null : withheld.remove(key);
+            if (change != null) {
                 requeue(change);
             }
-            return isFree;
-        });
+        }
+        return withheld.size() < countBefore;
     }
 
     private boolean tryAppend(PendingChange change) {

@@ -8,6 +8,7 @@ import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Part;
 import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -53,7 +54,11 @@ final class DeltaFiller {
         for (int before = -1; before < taken.size() && (isFrame || taken.isEmpty()); ) {
             before = taken.size();
             if (parts.isEmpty()) {
-                fillChanges(now, sequence, budget, frameBytes, told, taken);
+                List<Key> withheld = fillChanges(now, sequence, budget, frameBytes, told, taken);
+                // A source that was queued before its targets can still follow them in this delta.
+                if (buffer.resume(withheld, keyHash -> moves.withholds(keyHash, taken)) && parts.isEmpty()) {
+                    fillChanges(now, sequence, budget, frameBytes, told, taken);
+                }
             }
             if (isFrame || taken.isEmpty()) {
                 takePart(now, budget, told, taken);
@@ -90,21 +95,28 @@ final class DeltaFiller {
         parts.poll();
     }
 
-    /** @param frameBytes the most bytes of long entries in this delta */
-    private void fillChanges(
+    /**
+     * @param frameBytes the most bytes of long entries in this delta
+     * @return the keys whose changes it has withheld
+     */
+    private List<Key> fillChanges(
             Now now, long sequence, ByteBudget budget, int frameBytes, List<PendingChange> told, List<Item> all) {
         List<PendingChange> rests = new ArrayList<>(0);
         List<PendingChange> successors = new ArrayList<>(0);
+        List<Key> withheld = new ArrayList<>(0);
         Iterator<PendingChange> changes = buffer.nextChanges(now);
         while (changes.hasNext()) {
             PendingChange change = changes.next();
-            if (moves.withholds(change.key.hash(), all)) {
+            boolean isWithheld = moves.withholds(change.key.hash(), all);
+            Item item = isWithheld ? null : items.item(now, change);
+            // Parts leave in later deltas, so the targets in this one do not count for them.
+            if (isWithheld || item instanceof Part && moves.withholds(change.key.hash())) {
                 changes.remove();
                 buffer.onTaken(change);
                 buffer.withhold(change);
+                withheld.add(change.key);
                 continue;
             }
-            Item item = items.item(now, change);
             if (item instanceof Part whole) {
                 changes.remove();
                 buffer.onTaken(change);
@@ -158,6 +170,7 @@ final class DeltaFiller {
         // A collection that is written without a pause always has a rest, for which other keys must not wait.
         rests.forEach(buffer::append);
         successors.forEach(buffer::requeue);
+        return withheld;
     }
 
     private boolean tryTake(ByteBudget budget, int frameBytes, Item item) {

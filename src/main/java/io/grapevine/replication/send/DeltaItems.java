@@ -124,10 +124,11 @@ public final class DeltaItems {
             return new Deaths(List.of(), change.cause, change.hops);
         }
         Entry entry = live(change);
-        boolean needsTargets = moves.announces(change.key.hash());
-        if (needsTargets) {
-            // The removed dots die only when the announced entry arrives.
+        Entry required = moves.requiredVersion(change.key.hash());
+        if (required != null) {
+            // The removed dots die only when that version arrives.
             change.removed = List.of();
+            entry = change.isRemoval() ? required : entry;
         } else if (entry != null && change.isRemoval() && !entry.hasKey(change.key)
                 && entry.origin().equals(map.self())) {
             // The new value has a change of its own. As its kills, these dots would count as overwritten.
@@ -180,14 +181,15 @@ public final class DeltaItems {
         }
         change.entry = dot;
         List<Dot> kills = change.killsWithout(dot);
-        if (needsTargets) {
+        if (required != null && moves.announces(change.key.hash())) {
             return announcement(now, entry, kills, change.hops);
         }
         boolean uncertain = dot.equals(change.told) || isSlow;
         if (entry.largeValue() != null) {
             int room = uncertain ? MAX_REPEATED_BYTES : payloadBytes - DELTA_OVERHEAD_BYTES;
             LargeEdits edits = replacedLarge.edits();
-            Edit edit = uncertain || !change.removed.isEmpty() ? edits.edit(entry, version, kills, change.hops, room)
+            Edit edit = uncertain || required != null || !change.removed.isEmpty()
+                    ? edits.edit(entry, version, kills, change.hops, room)
                     : edits.editOrStep(entry, version, kills, change.hops, room);
             replacedLarge.onShared(entry.keyHash(), edit == null ? dot : edit.dot());
             return edit == null ? announcement(now, entry, kills, change.hops) : edit;

@@ -4,6 +4,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Write;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,15 +30,21 @@ import org.jspecify.annotations.Nullable;
  * was removed or emptied                       is withheld      finds the tombstone unknown
  * has a value                                  is withheld      brings the targets along
  * has a value, and is in a cycle or overdue    announces it     brings the targets along
+ * has got back all that it gave away           carries it       brings its current version along
  * </pre>
  *
- * <p>The last row keeps moves from waiting for each other, and a steady flow of moves from starving their source. Dead
- * dots need no rule, because an exchange applies them only after it has fetched all entries.
+ * <p>The third row keeps moves from waiting for each other, and a steady flow of moves from starving their source. A
+ * source in a cycle is one of its own targets, so none of its earlier removals or versions may arrive alone. Dead dots
+ * need no rule, because an exchange applies them only after it has fetched all entries.
+ *
+ * <p>Nothing here depends on the order in which deltas arrive.
  */
 public final class PendingMoves {
 
     /** Beyond it, the oldest source is sent. The other half of the queries is left to clients. */
     private static final int MAX_MOVES = CopyQueries.MAX_WAITING / 2;
+    /** Beyond it, {@link StepWrites} are not tracked, so that they leave room for explicit moves. */
+    private static final int MAX_MOVES_FOR_STEPS = MAX_MOVES / 2;
     /** A source is overdue after this time. Fetching it with its targets costs far more than a delta. */
     private static final long OVERDUE_NANOS = 50_000_000;
 
@@ -69,8 +77,11 @@ public final class PendingMoves {
         }
     }
 
-    /** The versions that hold what has left a source, also after further moves. The most distant come first. */
+    /** The versions of other keys that hold what has left a source. Each follows its own targets, except in a cycle. */
     private record Targets(List<Entry> versions, boolean isCycle) {}
+
+    /** A key on the path of a depth-first search, with the moves that are left to follow. */
+    private record Visit(Key key, Iterator<Move> moves) {}
 
     private final OrMap map;
     private final PeerTable peerTable;
@@ -78,6 +89,8 @@ public final class PendingMoves {
     /** By the hash of the key, which all its versions share. The oldest comes first. */
     private final Map<Long, Source> sources = new LinkedHashMap<>();
 
+    private final StepWrites step;
+    private int stepDepth;
     private int moveCount;
     private long nowNanos;
     private boolean hasReleased;
@@ -86,11 +99,44 @@ public final class PendingMoves {
         this.map = map;
         this.peerTable = peerTable;
         this.queries = queries;
+        step = new StepWrites(map);
+    }
+
+    /** Begins an atomic step, or a nested part of one. */
+    public void beginStep() {
+        stepDepth++;
+    }
+
+    public void onOwnWrite(MapChange change) {
+        if (stepDepth > 0) {
+            step.add(change);
+        }
+    }
+
+    /** Adds the moves that the {@link StepWrites} may amount to. */
+    public void endStep(Now now) {
+        if (--stepDepth > 0) {
+            return;
+        }
+        if (step.pairCount() > 0 && moveCount + step.pairCount() <= MAX_MOVES_FOR_STEPS) {
+            nowNanos = now.nanos();
+            List<Key> removed = step.removedKeys().stream()
+                    .filter(key -> ownVersion(key) == null)
+                    .toList();
+            for (long hash : step.storedHashes()) {
+                Entry stored = map.live(hash, nowNanos);
+                if (stored != null) {
+                    removed.forEach(key -> add(now, key, map.keyAt(stored.address())));
+                }
+            }
+        }
+        step.clear();
     }
 
     /** To be called when both keys have been written. */
     public void add(Now now, Key from, Key to) {
         nowNanos = now.nanos();
+        step.onMoved(from);
         Entry written = ownVersion(to);
         if (written == null) {
             return;
@@ -134,10 +180,35 @@ public final class PendingMoves {
         return source != null && isAnnounced(source, targets(source));
     }
 
-    /** The versions that a peer has to get no later than this one. */
+    /** Whether the key has no value here, and peers must not learn that yet. */
+    public boolean withholdsRemoval(long keyHash) {
+        Source source = source(keyHash);
+        return source != null && ownVersion(source.key) == null && withholds(keyHash);
+    }
+
+    /** The current version of a source, if its earlier ones may end at a peer only when that arrives. */
+    @Nullable
+    Entry requiredVersion(long keyHash) {
+        Source source = source(keyHash);
+        if (source == null) {
+            return null;
+        }
+        Targets targets = targets(source);
+        return targets.isCycle || isAnnounced(source, targets) ? ownVersion(source.key) : null;
+    }
+
+    /** The versions that a peer has to get no later than this one, which may have been replaced. */
     public List<Entry> targetsOf(Entry version) {
         Source source = source(version.keyHash());
-        return source == null || !version.origin().equals(map.self()) ? List.of() : targets(source).versions;
+        if (source == null || !version.origin().equals(map.self())) {
+            return List.of();
+        }
+        Targets targets = targets(source);
+        Entry current = targets.isCycle ? ownVersion(source.key) : null;
+        if (current != null && current.number() != version.number()) {
+            targets.versions.add(current);
+        }
+        return targets.versions;
     }
 
     /** A peer has fetched a key with its targets, so its next changes can wait again. */
@@ -178,22 +249,33 @@ public final class PendingMoves {
     private Targets targets(Source source) {
         List<Entry> versions = new ArrayList<>();
         Set<Long> visited = new LinkedHashSet<>();
-        Deque<Move> open = new ArrayDeque<>(source.moves.values());
-        while (!open.isEmpty()) {
-            Key target = open.remove().target;
-            if (visited.add(target.hash()) && target.hash() != source.key.hash()) {
-                Entry version = ownVersion(target);
+        Deque<Visit> path = new ArrayDeque<>();
+        path.push(visit(source.key));
+        while (!path.isEmpty()) {
+            Visit last = path.element();
+            if (last.moves.hasNext()) {
+                Key target = last.moves.next().target;
+                if (visited.add(target.hash()) && target.hash() != source.key.hash()) {
+                    path.push(visit(target));
+                }
+            } else {
+                path.pop();
+                Entry version = path.isEmpty() ? null : ownVersion(last.key);
                 if (version != null) {
                     versions.add(version);
                 }
-                Source next = source(target.hash());
-                if (next != null) {
-                    open.addAll(next.moves.values());
-                }
             }
         }
-        Collections.reverse(versions);
         return new Targets(versions, visited.contains(source.key.hash()));
+    }
+
+    private Visit visit(Key key) {
+        Source source = source(key.hash());
+        return new Visit(
+                key,
+                source == null
+                        ? Collections.emptyIterator()
+                        : source.moves.values().iterator());
     }
 
     /** The versions of other nodes outlive this one anyway. */

@@ -7,7 +7,10 @@ import static io.grapevine.strong.sim.Stories.node;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.ConsistentRequest;
+import io.grapevine.crdt.OrMap;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.Slow;
 import java.nio.charset.StandardCharsets;
@@ -40,6 +43,9 @@ final class RenameScenario {
                 "RENAME a b;DEL a",
                 "RENAME a b;SET a new;DEL a",
                 "MULTI;RENAME a b;RENAME b c;EXEC",
+                "MULTI;RENAME a b;RENAME b a;EXEC;RENAME a c",
+                "MULTI;COPY a b;DEL a;EXEC",
+                "EVAL redis.call('COPY',KEYS[1],KEYS[2])redis.call('UNLINK',KEYS[1]) 2 a b",
                 "EVAL redis.call('RENAME',KEYS[1],KEYS[2]) 2 a b"
             })
     void thePeersKeepTheOldNameIfTheValueNeverArrives(String commands) {
@@ -86,6 +92,8 @@ final class RenameScenario {
                 "RENAME a b;RENAME b a",
                 "RENAME a b;RENAME b a;DEL a",
                 "RENAME a b;DEL b",
+                "COPY a b;DEL a",
+                "DEL a;SET b new",
                 "RENAME a b;PEXPIRE b 1",
                 "RENAME a b;SADD a new",
                 "SET b other;RENAME a c;RENAME b a;RENAME c b"
@@ -99,6 +107,87 @@ final class RenameScenario {
                 assertThat(names(run, 2)).isEqualTo(names(run, 3)).isEqualTo(names(run, 1));
             });
         }
+    }
+
+    @Test
+    void aValueThatHasReturnedToItsKeyIsNotRemovedThereBeforeItArrives() {
+        withValue(LARGE, run -> {
+            blockStreams(run);
+            send(run, "RENAME a b");
+            // No patch of the old value can carry the new one.
+            run.simulator.run(15 * SECOND);
+            send(run, "RENAME b a");
+            crashAndExpectOldName(run);
+        });
+    }
+
+    @Test
+    void aQuorumReadDoesNotBringTheRemovalAlone() {
+        withValue(LARGE, run -> {
+            blockStreams(run);
+            send(run, "RENAME a b");
+            ConsistentRequest read = node(run, 2).cache().consistency().request("", new byte[] {'a'}, Acks.MAJORITY);
+            read.tryRun(() -> () -> {});
+            crashAndExpectOldName(run);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RENAME a b;SET a new", "SET b other;RENAME a c;RENAME b a;RENAME c b"})
+    void aNodeThatJoinsGetsNoSourceBeforeItsTarget(String commands) {
+        Stories.simulate(2, false, run -> {
+            run.cluster.cacheBytes = 64 << 20;
+            Stories.start(run);
+            run.faults.powerOff(node(run, 2));
+            run.simulator.run(30 * SECOND);
+            // The last write to the target puts it behind its source in the order of dots.
+            send(run, "HSET a field " + LARGE + ";" + commands + ";SET between " + LARGE + ";HSET b other value");
+            node(run, 1).machine().uplink.limit(2_000_000);
+            Stories.machines(run, 2).get(0).start();
+
+            OrMap map = node(run, 2).driver().map();
+            run.await("no source", () -> map.live(map.key(new byte[] {'a'})) != null, run.cluster::describe);
+            assertThat(map.live(map.key(new byte[] {'b'}))).isNotNull();
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET b new;DEL a", "DEL a;SET b new", "DEL a;SADD b new"})
+    void theRemovalOfASmallTransactionWaitsForNoAcknowledgement(String commands) {
+        withValue("small", run -> {
+            run.faults.blockInbound(node(run, 1).machine(), EnumSet.allOf(Protocol.class), 600 * SECOND);
+            send(run, "MULTI;" + commands + ";EXEC");
+            assertThat(names(run, 2)).containsExactly("b");
+        });
+    }
+
+    @Test
+    void thePartsOfANewValueDoNotReplaceTheOldOneBeforeItsTargetArrives() {
+        Stories.simulate(3, true, run -> {
+            Stories.start(run);
+            blockStreams(run);
+            send(run, "SET a " + "o".repeat(1_050));
+            // The two parts of the new value get through, and the datagram with the old one does not.
+            run.cluster.network.dropDatagramsAbove(1_100);
+            send(run, "MULTI;RENAME a b;SET a " + "n".repeat(1_500) + ";EXEC");
+            assertThat(call(run, 2, "STRLEN a")).isEqualTo(":1050");
+        });
+    }
+
+    @Test
+    void aChainThatExceedsAFrameArrivesWithItsTargetsFirst() {
+        withValue("small", run -> {
+            String elements = (" " + LARGE).repeat(10);
+            Stories.cutOff(run, 1);
+            send(run, "DEL a;RPUSH a" + elements + ";RPUSH b" + elements + ";RPUSH c" + elements);
+            send(run, "LMOVE a c LEFT LEFT;LMOVE a b LEFT LEFT;LMOVE b c LEFT LEFT;RPUSH c last");
+            node(run, 1).machine().uplink.limit(30_000_000);
+            run.faults.reconnect();
+
+            run.await("no source", () -> names(run, 2).contains("b"), run.cluster::describe);
+            assertThat(names(run, 2)).contains("c");
+            run.await("the nodes differ", () -> areEqual(run), run.cluster::describe);
+        });
     }
 
     @Test
@@ -223,8 +312,8 @@ final class RenameScenario {
                 .toList();
     }
 
-    private static boolean areEqual(Run run) {
-        long digest = node(run, 1).driver().map().digest();
+    static boolean areEqual(Run run) {
+        long digest = node(run, 2).driver().map().digest();
         return run.cluster.processes().stream()
                 .allMatch(node -> node.driver().map().digest() == digest);
     }
