@@ -242,10 +242,13 @@ public final class RaftMember {
         sender.sendDurable();
         quorum.countOwnLog();
         quorum.checkProgress();
+        if (quorum.isStalled()) {
+            // This cannot wait for the check below: a timer of MicroRaft may demote the leader first.
+            campaignNanos = host.clock().nanos() + ABSTENTION_NANOS;
+        }
         elections.run();
         scheduler.runDue();
         if (lacksQuorum()) {
-            campaignNanos = quorum.isStalled() ? host.clock().nanos() + ABSTENTION_NANOS : campaignNanos;
             scheduler.execute(() -> raft.toFollower(term()));
             scheduler.runReady();
         }

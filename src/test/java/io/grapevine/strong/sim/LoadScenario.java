@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.strong.wire.Lane;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large values, slow links and slow disks, on three nodes. None of them is a failure, so none may cost the leader its place, unless it can no longer commit. */
@@ -179,17 +181,21 @@ final class LoadScenario {
 
     @Test
     void aLeaderThatIsStuckIsReplaced() {
-        checkLeaderIsReplaced(leader -> leader.runLongCommand(60 * SECOND));
+        checkLeaderIsReplaced(TestSize.seed(1), leader -> leader.runLongCommand(60 * SECOND));
     }
 
-    @Test
-    void aLeaderWhoseRecordsDoNotArriveIsReplacedAlthoughItsHeartbeatsDo() {
-        checkLeaderIsReplaced(leader -> leader.links().block(Lane.LOG));
+    static int[] seeds() {
+        return TestSize.seeds(1, TestSize.of(15, 30, 500));
     }
 
-    /** With a blocked log, about one seed in six has no new leader before the request's deadline. */
-    private static void checkLeaderIsReplaced(Consumer<NodeProcess> fault) {
-        Stories.simulate(2, 3, false, run -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void aLeaderWhoseRecordsDoNotArriveIsReplacedAlthoughItsHeartbeatsDo(int seed) {
+        checkLeaderIsReplaced(seed, leader -> leader.links().block(Lane.LOG));
+    }
+
+    private static void checkLeaderIsReplaced(int seed, Consumer<NodeProcess> fault) {
+        Stories.simulate(seed, 3, false, run -> {
             Stories.start(run);
             NodeProcess leader = run.leader();
             NodeProcess follower = followers(run).get(0);
