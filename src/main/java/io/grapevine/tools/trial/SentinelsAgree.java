@@ -63,10 +63,10 @@ final class SentinelsAgree extends Judge {
         }
     }
 
-    /** Whether the sentinels name one node, except for one sentinel for each node without a leader. */
+    /** Whether the sentinels name one node. For each node without a leader, one of them may name nobody. */
     boolean agree(Collection<String> named) {
-        int needed = named.size() - withoutLeader.size();
-        return named.stream().anyMatch(id -> !id.isEmpty() && Collections.frequency(named, id) >= needed);
+        return named.stream().filter(id -> !id.isEmpty()).distinct().count() == 1
+                && Collections.frequency(named, "") <= withoutLeader.size();
     }
 
     void end() {

@@ -12,9 +12,11 @@ final class SentinelsAgreeTest {
     private final TestedNode node = new TestedNode("node-1", new TestedNode.Address("127.0.0.1", 1, false), null);
 
     @Test
-    void oneSentinelMayDifferOnlyWhileOneNodeKnowsNoLeader() {
+    void oneSentinelMayNameNobodyOnlyWhileOneNodeKnowsNoLeader() {
         judge.onView(node, Map.of("strong", Map.of("prefixes", List.of("q:"))));
         assertThat(judge.agree(List.of("", "b", "b"))).isTrue();
+        assertThat(judge.agree(List.of("a", "b", "b"))).isFalse();
+        assertThat(judge.agree(List.of("", "", "b"))).isFalse();
         assertThat(judge.agree(List.of("", "b", "c"))).isFalse();
         assertThat(judge.agree(List.of("", "", ""))).isFalse();
 
