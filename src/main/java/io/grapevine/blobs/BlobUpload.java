@@ -245,6 +245,11 @@ public final class BlobUpload {
         });
     }
 
+    /** Lets the reply to the running request wait for the peers. A worker has written the manifest, outside of it. */
+    public void awaitPeers() {
+        node.manifests().awaitPeers(key);
+    }
+
     /** Gives up the upload, and removes what the holders have. Does nothing once the blob is complete: others may read it, and it has replaced the one before. */
     public void abort() {
         if (!isPublished) {

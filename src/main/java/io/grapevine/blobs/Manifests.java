@@ -156,6 +156,8 @@ final class Manifests implements EntryObserver {
             boolean isAllowed = shown == null || condition.allows(shown);
             if (shown != null && isAllowed) {
                 node.writes().remove(now, resolved);
+            } else {
+                node.writes().onUnchanged(now, resolved);
             }
             return new Attempt(shown, isAllowed);
         }).result();
@@ -168,6 +170,11 @@ final class Manifests implements EntryObserver {
         } catch (BlobException e) {
             return false;
         }
+    }
+
+    /** Lets the reply to the running request wait until the peers have the manifest that this node shows. */
+    void awaitPeers(byte[] key) {
+        driver.run((node, now) -> node.writes().onUnchanged(now, key(key)));
     }
 
     /** Whether this node still shows this version of a blob. */

@@ -53,4 +53,9 @@ public final class Consistency {
         }
         return all;
     }
+
+    /** Whether a read that has run is current even if this node is stale. */
+    public boolean replacesLease(ConsistentRequest read) {
+        return read.replacesLease();
+    }
 }

@@ -1,6 +1,5 @@
 package io.grapevine.cache;
 
-import io.grapevine.crdt.Entry;
 import io.grapevine.node.SessionCheck;
 import io.grapevine.protocol.Session;
 import io.grapevine.replication.MajorityRead;
@@ -27,6 +26,7 @@ public final class ConsistentRequest {
     private Session session;
     /** Null if the request does not ask for a majority. */
     private final @Nullable MajorityRead read;
+    private final boolean asksWholeCluster;
     /** Whether the key is a strong one. Those have no dots, so a session says nothing about them. */
     private final boolean isStrong;
     /** Null if the request concerns no strong keys. */
@@ -41,6 +41,7 @@ public final class ConsistentRequest {
     ConsistentRequest(ByteKeyCache cache, @Nullable Session session, @Nullable Key key, @Nullable Acks from) {
         this.cache = cache;
         this.key = key;
+        this.asksWholeCluster = from == Acks.MAJORITY;
         this.begins = session == null;
         this.session = session == null ? Session.EMPTY : session;
         this.check = cache.driver().call((node, now) -> node.check(now, this.session, key));
@@ -109,8 +110,12 @@ public final class ConsistentRequest {
         if (isStrong && key != null) {
             return cache.peek(key.address(), cache.nanos());
         }
-        Entry entry = read == null ? null : read.entry();
-        return entry == null ? null : cache.entries().read(entry, cache.nanos());
+        return cache.entries().shown(read == null ? null : read.entry(), cache.readNanos());
+    }
+
+    /** Whether a read that has run is current even if this node is stale. */
+    boolean replacesLease() {
+        return asksWholeCluster && (read == null || read.coversAllVersions());
     }
 
     Session session() {

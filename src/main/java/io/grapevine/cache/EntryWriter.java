@@ -35,7 +35,7 @@ final class EntryWriter {
         Entry old = node.staging().peek(now, key);
         WriteResult refusal = options.precondition() == Precondition.NONE ? null : refusal(old, now, options);
         if (refusal != null) {
-            return refusal;
+            return refused(node, now, key, refusal.entry());
         }
         Entry written = write(node, now, key, old, value, options);
         return new WriteResult(old == null ? WriteResult.Status.CREATED : WriteResult.Status.REPLACED, entries.shown(written, now.nanos()));
@@ -87,10 +87,10 @@ final class EntryWriter {
     WriteResult patch(Node node, Now now, Key key, byte[] address, DocumentPatch patch, WriteOptions options) {
         CacheEntry shown = entries.shown(node.staging().peek(now, key), now.nanos());
         if (!options.precondition().allows(shown)) {
-            return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
+            return refused(node, now, key, shown);
         }
         if (shown == null && !patch.creates()) {
-            return WriteResult.NOTHING;
+            return notFound(node, now, key);
         }
         WriteResult written;
         try {
@@ -113,7 +113,7 @@ final class EntryWriter {
         if (precondition != Precondition.NONE || write.kind == EntryWrite.Kind.BOUNDED_INCREMENT) {
             CacheEntry shown = entries.shown(node.staging().peek(now, key), now.nanos());
             if (!precondition.allows(shown) || leavesBounds(shown, write)) {
-                return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
+                return refused(node, now, key, shown);
             }
         }
         return increment(write.address, write.amount, write.options.ttlNanos());
@@ -173,10 +173,10 @@ final class EntryWriter {
                 node.staging().removeExpired(now, key);
                 values.clearExpired(node, now, key);
             }
-            return WriteResult.NOTHING;
+            return notFound(node, now, key);
         }
         if (!precondition.allows(shown)) {
-            return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
+            return refused(node, now, key, shown);
         }
         if (isMerged && shown.type() != null && shown.isReadable()) {
             WriteResult cleared = values.clear(node, now, key, shown);
@@ -196,10 +196,10 @@ final class EntryWriter {
         Entry old = node.staging().peek(now, key);
         CacheEntry shown = entries.shown(old, now.nanos());
         if (old == null || shown == null) {
-            return WriteResult.NOTHING;
+            return notFound(node, now, key);
         }
         if (!precondition.allows(shown)) {
-            return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
+            return refused(node, now, key, shown);
         }
         if (shown.type() != null) {
             return values.touch(node, now, key, ttlNanos);
@@ -209,5 +209,15 @@ final class EntryWriter {
                 ? node.writes().putLocal(now, key, shown.contentType(), old.value(), leftNanos)
                 : node.writes().touch(now, old, leftNanos);
         return new WriteResult(WriteResult.Status.REPLACED, entries.shown(written, now.nanos()));
+    }
+
+    private static WriteResult refused(Node node, Now now, Key key, @Nullable CacheEntry shown) {
+        node.writes().onUnchanged(now, key);
+        return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
+    }
+
+    private static WriteResult notFound(Node node, Now now, Key key) {
+        node.writes().onUnchanged(now, key);
+        return WriteResult.NOTHING;
     }
 }

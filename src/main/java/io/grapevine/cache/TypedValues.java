@@ -86,7 +86,7 @@ public final class TypedValues {
         if (!found.isEmpty()) {
             map.eviction().countRead(found.get(0));
             if (value.isEmpty() && found.get(0).kind() == EntryKind.TYPED && !found.stream().allMatch(Entry::isEmptied)) {
-                removeEmpty(resolved);
+                cache.router().gate().withoutWait(() -> removeEmpty(resolved));
             }
         }
         return value.isEmpty() ? empty : value;
@@ -323,6 +323,7 @@ public final class TypedValues {
         Write write = node.typedWrites().begin(now, key, found, before);
         V after = change.apply(before, write);
         if (after == before) {
+            node.writes().onUnchanged(now, key);
             return null;
         }
         Entry replaced = isNew ? null

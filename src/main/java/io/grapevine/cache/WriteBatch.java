@@ -133,6 +133,7 @@ public final class WriteBatch {
         }
         Entry old = block == null || node.staging().takes(block) ? node.staging().peek(now, key()) : node.map().peek(keyHash, block, now.nanos());
         if (options.precondition() != Precondition.NONE && cache.writer().refusal(old, now, options) != null) {
+            node.writes().onUnchanged(now, key());
             put.onRefused();
             return;
         }

@@ -68,6 +68,19 @@ public final class WriteRouter {
         return gate;
     }
 
+    /** Lets the reply to the running request wait until the peers have what this node shows of these keys. */
+    public void onUnchanged(List<byte[]> addresses) {
+        cache.driver.run((node, now) -> {
+            for (byte[] address : addresses) {
+                Key key = cache.key(address);
+                // A script has written such a key, which is reported when the script ends.
+                if (!cache.isStaged(key)) {
+                    node.writes().onUnchanged(now, key);
+                }
+            }
+        });
+    }
+
     // ---- tasks
 
     /** A single write, with its precondition. */
@@ -124,6 +137,7 @@ public final class WriteRouter {
                     cache.javaReads().onRead(shown != null);
                     EntryWrite write = change.apply(shown);
                     if (write == null) {
+                        onUnchanged(List.of(address));
                         return new WriteResult(WriteResult.Status.PRECONDITION_FAILED, shown);
                     }
                     WriteResult result = WriteRouter.this.tryHere(write.withPrecondition(shown == null ? Precondition.ABSENT : Precondition.version(shown.version())));

@@ -108,6 +108,11 @@ public final class LapsedDots {
         return contains(dot) || records.touch(dot) >= 0 || expiredWhileDown.contains(dot);
     }
 
+    /** The last touch of a dot whose entry has expired and was freed; -1 if there is no record of it. */
+    public long touchOf(Dot dot) {
+        return records.touch(dot);
+    }
+
     /** The given numbers of an origin, without the lapsed ones. */
     public LongRangeSet exclude(Origin origin, LongRangeSet numbers) {
         return numbers.isEmpty() ? numbers : numbers.minus(stages.within(origin, numbers.first(0), numbers.highest()));

@@ -57,6 +57,11 @@ final class Siblings {
         return found;
     }
 
+    /** The shared entries that have not expired, of the key with this hash. */
+    List<Entry> withHash(long keyHash, long nowNanos) {
+        return find(keyHash, entry -> !entry.isExpired(nowNanos) && !entry.isStrong());
+    }
+
     /** The copies of the value that an entry is a copy of; only itself if it has ended, or is a strong or a staged one. */
     List<Entry> copies(Entry entry, long nowNanos) {
         List<Entry> others = entry.hasEnded() || entry.isStrong() || entry.isStaged() ? List.of() : find(entry.keyHash(),

@@ -288,4 +288,9 @@ public final class TypedEntries {
                 ? only
                 : null;
     }
+
+    /** As {@link OrMap#siblings}, for a merged key of which only the hash is known. */
+    public List<Entry> versions(long keyHash, long nowNanos) {
+        return siblings.withHash(keyHash, nowNanos);
+    }
 }

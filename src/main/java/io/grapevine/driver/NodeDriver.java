@@ -61,19 +61,12 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     private volatile boolean ended;
     /** Not static, because a thread may serve several nodes. */
     @SuppressWarnings("ThreadLocalUsage")
-    private final ThreadLocal<ThreadWrites> threadWrites = ThreadLocal.withInitial(ThreadWrites::new);
+    private final ThreadLocal<WritingThread> writers = ThreadLocal.withInitial(WritingThread::new);
     /** The time of the {@link #call} or input that runs. Only for the thread that holds the lock. */
     private @Nullable Now callTime;
     /** For each thread: the time of the {@link #atOneTime} that it is in. */
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<@Nullable Now> readTimes = new ThreadLocal<>();
-
-    /** What a thread has written, so that its replies can wait for the peers. */
-    private static final class ThreadWrites {
-        boolean hasWritten;
-        /** Null unless the thread replies to clients. */
-        @Nullable SyncWait wait;
-    }
 
     public NodeDriver(Node node) {
         this(node, NodeClock.ofSystem());
@@ -170,15 +163,19 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         try {
             Now now = enter();
             callTime = now;
-            ThreadWrites thread = threadWrites.get();
+            WritingThread thread = writer();
             long changesBefore = node.replication().counters().ownChanges();
-            node.writes().beginCall(thread.wait);
+            thread.reportCount -= node.replication().writes().reportCount();
+            node.writes().beginCall(thread.beginCall());
             try {
                 return action.apply(node, now);
             } finally {
                 callTime = null;
                 node.writes().endCall();
-                thread.hasWritten |= node.replication().counters().ownChanges() != changesBefore;
+                thread.reportCount += node.replication().writes().reportCount();
+                if (node.replication().counters().ownChanges() != changesBefore) {
+                    thread.onWritten(now.nanos());
+                }
                 node.map().observers().flush(now);
                 leave(now, false);
             }
@@ -209,26 +206,35 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         }
     }
 
+    /** The calling thread's share of {@code OutgoingWrites.reportCount}. */
+    long reportCount() {
+        return writer().reportCount + (isInCall() ? node.replication().writes().reportCount() : 0);
+    }
+
+    /** The state of the calling thread. */
+    WritingThread writer() {
+        return writers.get();
+    }
+
     /**
      * Notes what the answers to the writes of this thread have to wait for, from now on.
      *
      * @return what the writes since the last call have to wait for; null if that is nothing
+     * @deprecated use {@link #syncWait}, because this mixes up the requests that share a thread
      */
+    @Deprecated
     public @Nullable SyncWait takeSyncWait() {
-        ThreadWrites thread = threadWrites.get();
-        SyncWait written = thread.wait;
-        if (written == null || written.isUsed()) {
-            thread.wait = new SyncWait();
-        }
-        return written == null || written.isDone() && !written.isUnconfirmed() ? null : written;
+        return writer().takeSyncWait();
     }
 
-    /** Whether this thread has made a change that the peers need since it last asked. */
+    /**
+     * Whether this thread has made a change outside of any request since it last asked.
+     *
+     * @deprecated as {@link #takeSyncWait}
+     */
+    @Deprecated
     public boolean takeWritten() {
-        ThreadWrites thread = threadWrites.get();
-        boolean hasWritten = thread.hasWritten;
-        thread.hasWritten = false;
-        return hasWritten;
+        return writer().takeWritten();
     }
 
     /** The former name of {@link #takeSyncWait}. */
@@ -239,16 +245,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
 
     /** Makes writes, and returns what their answer has to wait for. */
     public SyncWait syncWait(Runnable writes) {
-        ThreadWrites thread = threadWrites.get();
-        SyncWait before = thread.wait;
-        SyncWait own = new SyncWait();
-        thread.wait = own;
-        try {
-            writes.run();
-        } finally {
-            thread.wait = before;
-        }
-        return own;
+        return writer().syncWait(writes);
     }
 
     /** Whether this thread is inside of a {@link #call}, so that all others wait for it. */

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A node's {@link Staleness}, for threads that answer clients without its lock. The driver updates it after each input.
@@ -39,8 +38,6 @@ public final class StalenessView {
     private final List<Runnable> waitingChanges = new ArrayList<>();
 
     private final Queue<Runnable> settled = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger unconfirmedReplyCount = new AtomicInteger();
-    private final AtomicInteger markCount = new AtomicInteger();
     private volatile boolean isEnabled;
     private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
     private volatile long requestNanos = Deadlines.NEVER;
@@ -174,30 +171,13 @@ public final class StalenessView {
     /** @param nanos the current time on the node's clock */
     public Staleness at(long nanos) {
         State current = state;
-        if (Deadlines.isDue(nanos, current.untilNanos)) {
-            return Staleness.CATCHING_UP;
-        }
-        return current.staleness == Staleness.FRESH && unconfirmedReplyCount.get() > 0
-                ? Staleness.UNREPLICATED
-                : current.staleness;
+        return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.staleness;
     }
 
     /** As {@link #at}, for monitoring: a node that lacks a lease only because it has no clients is not stale. */
     public Staleness reported(long nanos) {
         State current = state;
         return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.reported;
-    }
-
-    /** Makes {@link #at} mark the replies to writes, until the returned action has run. */
-    public Runnable markWrites() {
-        unconfirmedReplyCount.incrementAndGet();
-        markCount.incrementAndGet();
-        return unconfirmedReplyCount::decrementAndGet;
-    }
-
-    /** Counts the calls of {@link #markWrites}, for a request that answers long after its first write. */
-    public int markCount() {
-        return markCount.get();
     }
 
     /** Whether the node is stale or unready, and its clients had better connect to another one. */

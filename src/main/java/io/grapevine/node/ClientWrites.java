@@ -127,6 +127,13 @@ public final class ClientWrites {
         }
     }
 
+    /** A write has left a key as it was. Its reply still waits for the peers: {@code OutgoingWrites.onUnchanged}. */
+    public void onUnchanged(Now now, Key key) {
+        if (!map.isStrong(key)) {
+            seams.target.whenReleased(now, later -> replication.writes().onUnchanged(later, key));
+        }
+    }
+
     /** Writes an entry that only this node shows: {@code LocalEntries.put}. */
     public @Nullable Entry putLocal(Now now, Key key, String contentType, byte[] value, long leftNanos) {
         if (memory.mustShrink()) {

@@ -74,6 +74,10 @@ final class NodeParts {
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);
         replication.setRoundTrips(membership::roundTripNanos);
+        replication.queries().setReadsKeyVersions(peer -> {
+            MemberRecord member = membership.member(peer);
+            return member != null && member.can(MemberTraits.KEY_VERSIONS);
+        });
         roster = new RosterKeeper(settings.roster(), membership, map, new RosterLink(this), now);
         replication.expiry().setRosterCheck(roster.view()::isCurrent);
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {

@@ -58,8 +58,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long DISCONNECTED = 1L << 45;
     /** The member's name was generated, so its next run will have another one. */
     public static final long GENERATED_NAME = 1L << 47;
+    /** The member answers {@link ReplicationMessage.KeyVersions}. */
+    public static final long KEY_VERSIONS = 1L << 54;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -17,6 +17,7 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
 import io.grapevine.protocol.ReplicationMessage.OriginQuery;
@@ -75,6 +76,7 @@ final class MessageCodec {
             case STREAM_END -> out.count(((StreamEnd) message).entries());
             case STREAM_REFUSED -> out.text(((StreamRefused) message).reason());
             case KEY_STATE -> KeyStateCodec.write(out, (KeyState) message);
+            case KEY_VERSIONS -> KeyVersionsCodec.write(out, (KeyVersions) message);
             case ROSTER -> ((RosterMessage) message).write(out);
             case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
             case LEASE_REPLY -> ((LeaseMessage.Reply) message).write(out);
@@ -123,6 +125,7 @@ final class MessageCodec {
             case STREAM_END -> new StreamEnd(in.count());
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_STATE -> KeyStateCodec.read(in);
+            case KEY_VERSIONS -> KeyVersionsCodec.read(in);
             case ROSTER -> RosterMessage.read(in);
             case LEASE_REQUEST -> LeaseMessage.Request.read(in);
             case LEASE_REPLY -> LeaseMessage.Reply.read(in);

@@ -46,6 +46,7 @@ public enum MessageKind {
     LEASE_REQUEST(67, LeaseMessage.Request.class),
     LEASE_REPLY(68, LeaseMessage.Reply.class),
     REMOVALS(70, RemovalsMessage.class),
+    KEY_VERSIONS(71, ReplicationMessage.KeyVersions.class),
     PATH(80, PathMessage.class);
 
     /**

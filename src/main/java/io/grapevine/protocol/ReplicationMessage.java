@@ -70,6 +70,32 @@ public sealed interface ReplicationMessage extends NodeMessage {
      */
     record KeyState(int request, boolean answer, long keyHash, @Nullable Dot shown, boolean ended) implements ReplicationMessage {}
 
+    /**
+     * The question of a quorum read about all versions of a key, or a part of its answer.
+     *
+     * @param clock 0 in a question. In an answer, a timestamp above all that its sender knew, the same in each part
+     * @param total the number of versions in all parts of the answer
+     * @param versions in a question, some that its sender shows; in an answer, those and all that its sender shows
+     */
+    record KeyVersions(int request, long keyHash, long clock, int total, List<VersionState> versions)
+            implements ReplicationMessage {
+
+        /** So many versions fit into the smallest datagram. */
+        public static final int MAX_VERSIONS = 8;
+
+        public boolean isAnswer() {
+            return clock != 0;
+        }
+    }
+
+    /**
+     * What a node knows of one version of a key.
+     *
+     * @param touch the timestamp of the last touch; 0 if it knows none
+     * @param leftNanos 0 unless it shows the version
+     */
+    record VersionState(Dot dot, boolean isDead, long touch, long leftNanos) {}
+
     // ---- deltas
 
     /** A change in a {@link Delta}. */

@@ -28,7 +28,8 @@ final class ProgramEngine implements ProgramCommands.Engine {
     public Runnable run(List<byte[]> words, Consumer<@Nullable CommandReply> onReply) {
         EventLoop loop = loops.next();
         RequestChannel channel = new RequestChannel(loop, encode(words));
-        loop.execute(() -> endpoint.serve(loop, channel, client -> client.access().signInUnrestricted(), (replies, lease) -> {
+        loop.execute(() -> endpoint.serve(loop, channel, null,
+                client -> client.access().signInUnrestricted(), (replies, lease) -> {
             byte[] reply = channel.isComplete() ? ByteBufUtil.getBytes(replies) : new byte[0];
             replies.release();
             lease.release();

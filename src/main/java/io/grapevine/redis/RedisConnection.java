@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.HangUp;
 import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.net.tls.ReadSize;
@@ -73,8 +74,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private long turnStartNanos;
     /** Whether the request that was read is postponed, and has no memory for its reply yet. */
     private boolean awaitsMemory;
-    /** Whether the present turn has run a command that may write. */
-    private boolean mayHaveWritten;
     private long receivedBytes;
 
     /** How many commands have run. */
@@ -99,12 +98,12 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     /** Whether the client has closed its sending side. It may still wait for replies. */
     private boolean inputClosed;
 
-    RedisConnection(RedisLoop loop, Channel channel, long id) {
+    RedisConnection(RedisLoop loop, Channel channel, long id, RequestWait wait) {
         this.loop = loop;
         this.channel = channel;
         this.reader = new CommandReader(loop.buffers().input());
         this.client = new Client(id, this, new ClientAccess(loop.service().currentAccess(), channel.remoteAddress(), loop.loop()), loop.service().clients());
-        this.replies = new Replies(loop.context(), channel, this::onRepliesLeft);
+        this.replies = new Replies(loop.context(), channel, wait, this::onRepliesLeft);
         this.memory = new ConnectionMemory(loop, client, this::proceed);
         this.timer = new ConnectionTimer(client, loop);
         channel.closeFuture().addListener(closed -> {
@@ -143,11 +142,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         turnBytes = isTight ? BufferBudget.FREE_BYTES / 2 : MAX_REPLY_BYTES;
         memory.beginTurn(isTight);
         try {
-            work.run();
-            if (mayHaveWritten && loop.context().replyGate().takeWritten()) {
-                replies.onWrite();
-            }
-            mayHaveWritten = false;
+            replies.requestWait().run(work);
             drain();
         } finally {
             reader.leaveSharedBuffer();
@@ -382,7 +377,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         Command named = command;
         Request request = reader.request();
         timer.begin(named, request);
-        mayHaveWritten |= named != null && (named.mayWrite() || named.isExec());
         loop.gate().run(client, request, named);
         if (suspended && !waits && named != null) {
             timer.onSuspended(named, request);
@@ -448,7 +442,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             send();
         } else if (!batched) {
             batched = true;
-            loop.writes().add(loop.loop(), writes, this::onWritesExecuted);
+            loop.writes().add(loop.loop(), writes, replies.requestWait(), this::onWritesExecuted);
         }
     }
 
@@ -543,7 +537,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     @Override
     public void executeWrites() {
         if (!writes.isEmpty()) {
-            loop.writes().execute(writes);
+            loop.writes().execute(writes, replies.requestWait());
             answerWrites();
         }
     }
@@ -561,11 +555,6 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             loop.gate().answer(client, write);
             write.release();
         }
-    }
-
-    @Override
-    public void onWrite() {
-        replies.onWrite();
     }
 
     @Override

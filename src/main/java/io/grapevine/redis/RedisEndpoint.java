@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.access.Caller;
 import io.grapevine.base.Deadlines;
 import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.net.tls.ServerTls;
@@ -202,10 +203,11 @@ public final class RedisEndpoint {
      * @return ends the commands when the client has gone
      */
     public Runnable run(
-            Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
-            Consumer<BufferBudget.Lease> onLease, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
+            Channel origin, RequestWait wait, @Nullable Caller caller, int database, ByteBuf commands,
+            @Nullable Consumer<byte[]> onKey, Consumer<BufferBudget.Lease> onLease,
+            BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RequestChannel channel = new RequestChannel(origin, commands);
-        BufferBudget.Lease lease = serve(origin.eventLoop(), channel, client -> {
+        BufferBudget.Lease lease = serve(origin.eventLoop(), channel, wait, client -> {
             client.setOverHttp(onKey);
             client.select(database);
             if (caller != null) {
@@ -225,13 +227,13 @@ public final class RedisEndpoint {
     }
 
     /** Runs the commands of a client without a socket, and returns its lease. Only for the event loop that is given. */
-    BufferBudget.Lease serve(EventLoop eventLoop, RequestChannel channel, Consumer<Client> setUp,
-            BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
+    BufferBudget.Lease serve(EventLoop eventLoop, RequestChannel channel, @Nullable RequestWait wait,
+            Consumer<Client> setUp, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RedisLoop loop = context(eventLoop);
         if (loop == null) {
             throw new IllegalStateException("there is no node yet");
         }
-        RedisConnection connection = loop.connect(channel);
+        RedisConnection connection = wait == null ? loop.connect(channel) : loop.connect(channel, wait);
         setUp.accept(connection.client());
         requests.incrementAndGet();
         BufferBudget.Lease lease = connection.memory().handOver();

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Gate;
@@ -52,7 +53,7 @@ final class RedisLoop {
     private RedisLoop(EventLoop loop, RedisService service, RedisSettings settings, SharedState shared) {
         this.context = new LoopContext(loop, service, settings, shared.counters());
         this.shared = shared;
-        this.writes = new WriteBatcher<>(service.cache(), context.replyGate(), e -> context.reportFailure("a write", e));
+        this.writes = new WriteBatcher<>(service.cache(), e -> context.reportFailure("a write", e));
         this.readAhead = new ReadAhead(service.cache());
         this.gate = AllCommands.behindGate(context, shared, buffers.reply());
         shared.activity().add(context.counts());
@@ -77,7 +78,12 @@ final class RedisLoop {
 
     /** Begins to serve an accepted connection. */
     RedisConnection connect(Channel channel) {
-        RedisConnection connection = new RedisConnection(this, channel, shared.lastClientId().incrementAndGet());
+        return connect(channel, cache().router().gate().newWait());
+    }
+
+    /** The same for the commands of a request that has a wait already. */
+    RedisConnection connect(Channel channel, RequestWait wait) {
+        RedisConnection connection = new RedisConnection(this, channel, shared.lastClientId().incrementAndGet(), wait);
         connections.add(connection);
         shared.clients().put(connection.client().id(), connection.client());
         channel.closeFuture().addListener(closed -> {

@@ -1,59 +1,86 @@
 package io.grapevine.replication;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Origin;
 import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
+import io.grapevine.protocol.ReplicationMessage.VersionState;
+import io.grapevine.replication.send.PeerState;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read of one key that a majority has to confirm. {@link MajorityReads} asks the members until the caller ends the read.
- *
- * <p>Callers hold the node's lock.
+ * A read of one key that a majority has to confirm. {@link MajorityReads} asks the members until the caller ends the
+ * read. Callers hold the node's lock.
  */
 public final class MajorityRead {
 
+    /** What a member knew of the key at one moment. It is complete when all its parts have arrived. */
+    record Answer(long clock, long arrivedNanos, Set<VersionState> versions) {}
+
+    /** What one member has answered so far. */
+    static final class Witness {
+        final PeerState peer;
+        /** The versions that were not dead there, and whose TTLs this node has merged. */
+        final Set<Dot> checked = new LinkedHashSet<>();
+
+        @Nullable Answer incomplete;
+        @Nullable Answer first;
+        @Nullable Answer latest;
+        /** Whether this node has merged all of one answer. */
+        boolean isMerged;
+
+        long askedNanos = Deadlines.NEVER;
+
+        Witness(PeerState peer) {
+            this.peer = peer;
+        }
+
+        void add(Answer complete) {
+            first = first == null ? complete : first;
+            latest = complete;
+        }
+
+        /** A version that is younger than the first answer was neither removed nor touched before the read began. */
+        boolean accepts(Entry version) {
+            return first != null && version.timestamp() > first.clock() || checked.contains(version.dot());
+        }
+
+        boolean agreesWith(List<Entry> versions) {
+            return isMerged && versions.stream().allMatch(this::accepts);
+        }
+    }
+
     final long keyHash;
     final Quorum quorum;
-    /** The names of the members that knew nothing newer than {@link #shown} in this round. */
-    final Set<String> agreeing = new TreeSet<>();
-    int round;
-    /** What this node showed when the round began. */
-    private @Nullable Entry shown;
-    /** Whether a member knew more, so that another round is needed. */
-    boolean isOutdated;
-    /** When each member was last asked in this round. */
-    final Map<Origin, Long> askedNanos = new TreeMap<>();
+    final Map<Origin, Witness> witnesses = new TreeMap<>();
+    /** 0 until the read has begun. */
+    int request;
+    /** The highest version when it began. Members of the previous release can compare only one. */
+    @Nullable Dot highest;
+
     long triedNanos;
     long pauseNanos;
+    @Nullable Entry entry;
+    boolean coversAllVersions;
 
     public MajorityRead(long keyHash, Quorum quorum) {
         this.keyHash = keyHash;
         this.quorum = quorum;
     }
 
-    void beginRound(int number, @Nullable Entry entry) {
-        round = number;
-        shown = entry;
-        isOutdated = false;
-        agreeing.clear();
-        askedNanos.clear();
-    }
-
-    @Nullable Dot dot() {
-        return shown == null ? null : shown.dot();
-    }
-
-    /** What the majority agreed on; null if there is no entry. */
+    /** A version of the confirmed value; null if there is none. To be read before the lock is released. */
     public @Nullable Entry entry() {
-        return shown;
+        return entry;
     }
 
-    public boolean isConfirmed() {
-        return round > 0 && quorum.missing(agreeing) == 0;
+    /** False if the majority has needed a member of the previous release. */
+    public boolean coversAllVersions() {
+        return coversAllVersions;
     }
 }

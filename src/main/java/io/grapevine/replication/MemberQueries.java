@@ -10,10 +10,12 @@ import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.replication.common.ReplicationOutput;
 import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.replication.eviction.Evictor;
+import io.grapevine.replication.receive.DeltaReceiver;
 import io.grapevine.replication.receive.EntryFetcher;
 import io.grapevine.replication.receive.PullClient;
 import io.grapevine.replication.send.CopyQueries;
@@ -26,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +55,8 @@ public final class MemberQueries {
     private final MajorityReads majorityReads;
 
     MemberQueries(CopyQueries copies, ReplicationSettings settings, OrMap map, PeerTable peerTable, ReplicationOutput wire, PullClient pulls, EntryFetcher entryFetcher,
-            Evictor evictor, BooleanSupplier isReady, IntSupplier membersHash, ToLongFunction<Origin> roundTrips) {
+            Evictor evictor, BooleanSupplier isReady, IntSupplier membersHash, ToLongFunction<Origin> roundTrips,
+            DeltaReceiver receiver) {
         this.settings = settings;
         this.map = map;
         this.peerTable = peerTable;
@@ -62,7 +66,7 @@ public final class MemberQueries {
         this.isReady = isReady;
         this.membersHash = membersHash;
         this.copies = copies;
-        majorityReads = new MajorityReads(map, peerTable, wire, this::fetch, roundTrips);
+        majorityReads = new MajorityReads(map, peerTable, wire, receiver, this::fetch, roundTrips);
     }
 
     /** Asks members what they know of a dot. Null if too many such queries are running. */
@@ -109,6 +113,7 @@ public final class MemberQueries {
     /** Whether a message answers one of these queries, and so may count towards a majority. */
     public static boolean isAnswer(NodeMessage message) {
         return message instanceof RangeState range && range.exchange() == CopyQueries.EXCHANGE
+                || message instanceof KeyVersions versions && versions.isAnswer()
                 || message instanceof KeyState key && key.answer();
     }
 
@@ -130,8 +135,12 @@ public final class MemberQueries {
         if (!isReady.getAsBoolean()) {
             return false;
         }
-        majorityReads.advance(now, read);
-        return read.isConfirmed();
+        return majorityReads.advance(now, read);
+    }
+
+    /** Sets which members answer {@link KeyVersions}. */
+    public void setReadsKeyVersions(Predicate<Origin> reads) {
+        majorityReads.setReadsKeyVersions(reads);
     }
 
     /** Ends a read: later answers are ignored. */
@@ -180,6 +189,10 @@ public final class MemberQueries {
 
     void onState(PeerState from, RangeState state) {
         copies.onState(from, state);
+    }
+
+    void onVersions(Now now, PeerState from, KeyVersions versions) {
+        majorityReads.onVersions(now, from, versions, isReady.getAsBoolean());
     }
 
     void onState(Now now, PeerState from, KeyState state) {

@@ -18,6 +18,7 @@ import io.grapevine.replication.send.PendingMoves;
 import io.grapevine.replication.send.PendingReply;
 import io.grapevine.replication.send.ReplacedEntries;
 import io.grapevine.replication.send.ReplacedLargeEntries;
+import io.grapevine.replication.send.UnchangedKeys;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.List;
@@ -43,9 +44,11 @@ public final class OutgoingWrites {
     private final SparedEntries spared;
     private final Evictor evictor;
     private final PendingMoves moves;
+    private final UnchangedKeys unchanged;
     private final Removals removals;
     private final LateWrites late;
     private BiConsumer<Now, Entry> mergedListener = (now, version) -> {};
+    private long reportCount;
 
     OutgoingWrites(
             Replication replication,
@@ -59,7 +62,8 @@ public final class OutgoingWrites {
             ReplacedLargeEntries replacedLarge,
             SparedEntries spared,
             Evictor evictor,
-            PendingMoves moves) {
+            PendingMoves moves,
+            UnchangedKeys unchanged) {
         this.replication = replication;
         this.settings = settings;
         this.map = map;
@@ -72,6 +76,7 @@ public final class OutgoingWrites {
         this.spared = spared;
         this.evictor = evictor;
         this.moves = moves;
+        this.unchanged = unchanged;
         removals = new Removals(map.hlc(), settings.maxBytes());
         late = new LateWrites(map, removals);
     }
@@ -80,6 +85,7 @@ public final class OutgoingWrites {
 
     /** A write was made here. */
     public void onOwnWrite(Now now, MapChange change) {
+        reportCount++;
         Entry entry = change.entry();
         if (entry != null) {
             recentDots.add(now, entry.origin(), entry.number());
@@ -121,11 +127,25 @@ public final class OutgoingWrites {
 
     /** Entries were {@linkplain OrMap#touch touched} here. */
     public void onTouched(Now now, List<Entry> entries) {
+        reportCount++;
         if (replication.readiness().isConnected()) {
             entries.forEach(entry -> disseminator.onTouched(now, entry));
         }
         replication.replies().onOwnChange(now);
         afterWrite(now);
+    }
+
+    /** A write has changed nothing: {@link UnchangedKeys}. */
+    public void onUnchanged(Now now, Key key) {
+        reportCount++;
+        if (disseminator.isAwaited() && hasPeers()) {
+            unchanged.add(now, key);
+        }
+    }
+
+    /** How many writes, touches and unchanged keys were reported. */
+    public long reportCount() {
+        return reportCount;
     }
 
     /** A write was made that only this node shows. It may have exceeded {@code maxBytes}. */
@@ -305,16 +325,18 @@ public final class OutgoingWrites {
      * @param wait null if none waits
      */
     public void setSyncWait(@Nullable SyncWait wait) {
+        unchanged.flush();
         replication.replies().setCurrent(wait);
     }
 
     /** Makes writes for another reply than that of the calling thread. */
     public void withSyncWait(@Nullable SyncWait wait, Runnable writes) {
         PendingReply before = replication.replies().current();
-        replication.replies().setCurrent(wait);
+        setSyncWait(wait);
         try {
             writes.run();
         } finally {
+            unchanged.flush();
             replication.replies().setCurrent(before);
         }
     }

@@ -19,6 +19,7 @@ import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
 import io.grapevine.protocol.ReplicationMessage.OriginQuery;
 import io.grapevine.protocol.ReplicationMessage.Pull;
@@ -75,6 +76,7 @@ import io.grapevine.replication.send.ReplacedLargeEntries;
 import io.grapevine.replication.send.ReplyWaits;
 import io.grapevine.replication.send.RttEstimator;
 import io.grapevine.replication.send.StreamWindow;
+import io.grapevine.replication.send.UnchangedKeys;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -192,7 +194,7 @@ public final class Replication {
         CopyQueries copies = new CopyQueries(peerTable);
         moves = new PendingMoves(map, peerTable, copies);
         writes = new OutgoingWrites(this, settings, map, peerTable, activePeers, disseminator, recentDots, replaced,
-                replacedLarge, spared, evictor, moves);
+                replacedLarge, spared, evictor, moves, new UnchangedKeys(map, regions, activePeers, replies));
         lags = new LagTracker(map, settings.intervalNanos());
         backlog = new Backlog(settings, map, peerTable, regions, lags, this::streamWindowBytes);
 
@@ -231,7 +233,7 @@ public final class Replication {
         drainCheck = new DrainCheck(map, peerTable, wire);
         fetched = new FetchedEntries(copies, peerTable);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor,
-                readiness::isReady, gossip::membersHash, peer -> roundTrips.applyAsLong(peer));
+                readiness::isReady, gossip::membersHash, peer -> roundTrips.applyAsLong(peer), deltaReceiver);
         start(now);
     }
 
@@ -394,6 +396,10 @@ public final class Replication {
             if (peerState != null) {
                 queries.onState(peerState, state);
             }
+        } else if (message instanceof KeyVersions versions) {
+            if (peerState != null) {
+                queries.onVersions(now, peerState, versions);
+            }
         } else if (message instanceof KeyState state) {
             // The peer would apply the removal that an answer reports. Without one, it asks again.
             if (peerState != null && (state.answer() || !moves.withholdsRemoval(state.keyHash()))) {
@@ -462,6 +468,7 @@ public final class Replication {
     public void onPause(Now now) {
         requiredExchanges.requireExchange(now, false, "stood still: the process was paused and is catching up");
         resync.require();
+        connections.onPause();
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();
         nextTickNanos = now.nanos();

@@ -346,14 +346,18 @@ final class StaleNodeTest {
     }
 
     @Test
-    void aLateResponseIsMarkedIfAWriteGaveUpWhileItWaited() throws Exception {
-        start(1);
+    void onlyTheRequestWhoseWriteGaveUpIsMarkedAfterTheNodeIsFreshAgain() throws Exception {
+        start(2);
+        soon().until(() -> !call("PUT /v1/entries/b", "v").contains(STALE));
         try (Connection waiting = new Connection()) {
+            freeze(1);
             waiting.send("POST /v1/redis/pipeline", "[[\"SET\",\"a\",\"v\"],[\"BLPOP\",\"jobs\",\"30\"]]");
             soon().until(() -> "v".equals(http(0).get("a")));
-            node(0).driver().staleness().markWrites().run();
+            assertThat(call("PUT /v1/entries/b", "v")).contains(STALE);
+            thaw.complete(true);
+            soon().until(() -> !call("PUT /v1/entries/b", "v").contains(STALE));
 
-            assertThat(call("POST /v1/redis", "[\"LPUSH\",\"jobs\",\"job\"]")).doesNotContain(STALE);
+            call("POST /v1/redis", "[\"LPUSH\",\"jobs\",\"job\"]");
             assertThat(waiting.response()).contains(STALE, "job");
         }
     }

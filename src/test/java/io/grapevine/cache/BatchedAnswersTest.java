@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.testkit.LoneNode;
-import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,18 +16,18 @@ final class BatchedAnswersTest {
 
     private final Cache cache = new Cache(new LoneNode().driver(), new CacheSettings(1_000, WriteOptions.FOREVER));
     private final Queue<Runnable> loop = new ArrayDeque<>();
+    private final RequestWait wait = cache.keys.router().gate().newWait();
 
     /** They would wait for their answers for ever. */
     @Test
     void anAnswerThatFailsDoesNotStopThoseOfOtherConnections() {
         List<Object> heard = new ArrayList<>();
-        WriteBatcher<BatchedWrite> batcher = new WriteBatcher<>(cache.keys,
-                cache.keys.router().gate().on(ImmediateEventExecutor.INSTANCE), heard::add);
+        WriteBatcher<BatchedWrite> batcher = new WriteBatcher<>(cache.keys, heard::add);
         IllegalStateException failure = new IllegalStateException("no answer");
-        batcher.add(loop::add, List.of(), () -> {
+        batcher.add(loop::add, List.of(), wait, () -> {
             throw failure;
         });
-        batcher.add(loop::add, List.of(), () -> heard.add("answered"));
+        batcher.add(loop::add, List.of(), wait, () -> heard.add("answered"));
         loop.remove().run();
         assertThat(heard).containsExactly(failure, "answered");
     }
@@ -48,13 +48,12 @@ final class BatchedAnswersTest {
                 throw new IllegalStateException("broken");
             }
         };
-        WriteBatcher<BatchedWrite> batcher = new WriteBatcher<>(cache.keys,
-                cache.keys.router().gate().on(ImmediateEventExecutor.INSTANCE), failure -> {
+        WriteBatcher<BatchedWrite> batcher = new WriteBatcher<>(cache.keys, failure -> {
             throw new IllegalStateException("no memory to report it");
         });
-        batcher.add(loop::add, List.of(broken), () -> steps.add("answer"));
+        batcher.add(loop::add, List.of(broken), wait, () -> steps.add("answer"));
         assertThatThrownBy(() -> loop.remove().run()).hasMessage("no memory to report it");
-        batcher.add(loop::add, List.of(), () -> {});
+        batcher.add(loop::add, List.of(), wait, () -> {});
         loop.remove().run();
         assertThat(steps).containsExactly("write", "answer");
     }

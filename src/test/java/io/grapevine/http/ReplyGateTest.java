@@ -2,15 +2,12 @@ package io.grapevine.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.grapevine.base.Address;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
-import io.grapevine.driver.ReceivedDatagram;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.exchange.Routes;
@@ -18,19 +15,14 @@ import io.grapevine.load.Call;
 import io.grapevine.load.UnfinishedCall;
 import io.grapevine.load.UnfinishedCall.Abort;
 import io.grapevine.load.UnfinishedCall.Stage;
-import io.grapevine.node.Datagram;
-import io.grapevine.node.Node;
-import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.SilentPeer;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,37 +30,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Handlers that know nothing of peers, on a node whose only peer acknowledges nothing. */
 final class ReplyGateTest {
 
-    private static final Address PEER = new Address("127.0.0.1", 7947);
-
     private final ServedNode node = ServedNode.start();
-    /** The clock stands still during a test, so the node never gives up on its peer. */
-    private final AtomicLong nanos = new AtomicLong(5_000_000_000L);
 
-    private final NodeClock clock = new NodeClock(nanos::get, () -> LoneNode.START_WALL_MILLIS, () -> -1);
-    private final NodeDriver driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true), clock);
+    private final NodeDriver driver = SilentPeer.startNode();
     private final Cache cache = new Cache(driver, new CacheSettings(100_000, 100_000, WriteOptions.FOREVER, true));
     /** Whether the response had left when the handler's call returned. */
     private final CompletableFuture<Boolean> leftAtOnce = new CompletableFuture<>();
-
-    @BeforeEach
-    void addSilentPeer() {
-        driver.run((own, now) -> own.onRestored(now));
-        driver.onSeeds(List.of(LoneNode.ADDRESS), 0);
-        Node peer = new Node(LoneNode.settings("beta", PEER, true), new SplittableRandom(2), clock.now());
-        peer.onSeeds(clock.now(), List.of(LoneNode.ADDRESS), 0);
-        for (int i = 0; i < 100 && memberCount() < 2; i++) {
-            nanos.addAndGet(10_000_000);
-            peer.onWakeup(clock.now());
-            for (Datagram next; (next = peer.pollDatagram(clock.now())) != null; ) {
-                driver.onDatagrams(driver.epoch(), List.of(new ReceivedDatagram(PEER, next.bytes())));
-            }
-        }
-        assertThat(memberCount()).isEqualTo(2);
-    }
-
-    private int memberCount() {
-        return driver.call((own, now) -> own.members().count());
-    }
 
     @AfterEach
     void stop() {
@@ -113,7 +80,7 @@ final class ReplyGateTest {
         assertThat(isHeld(exchange -> {
                     write();
                     Vertx.currentContext().runOnContext(later -> {
-                        exchange.loop().replyGate().hold(() -> {});
+                        writeForAnotherClient();
                         answer(exchange);
                     });
                 }))
@@ -121,10 +88,22 @@ final class ReplyGateTest {
     }
 
     @Test
-    void aWriteInACallbackGetsTheWait() throws IOException {
+    void aWriteInALaterStepGetsTheWait() throws IOException {
+        assertThat(isHeld(exchange -> Vertx.currentContext()
+                        .runOnContext(later -> exchange.runGuarded(() -> {
+                            write();
+                            answer(exchange);
+                        }))))
+                .isTrue();
+    }
+
+    /** As a write whose session has had to wait, and which then waits for {@code Grapevine-Acks}. */
+    @Test
+    void anotherRequestCannotTakeTheWaitOfALaterStep() throws IOException {
         assertThat(isHeld(exchange -> Vertx.currentContext().runOnContext(later -> {
-                    write();
-                    answer(exchange);
+                    exchange.runGuarded(this::write);
+                    writeForAnotherClient();
+                    exchange.runGuarded(() -> answer(exchange));
                 })))
                 .isTrue();
     }
@@ -132,13 +111,15 @@ final class ReplyGateTest {
     @Test
     void aHandlerThatWritesNothingDoesNotWaitWithOthers() throws IOException {
         assertThat(isHeld(exchange -> {
-                    // These two lines stand for another client of the event loop.
-                    write();
-                    exchange.loop().replyGate().hold(() -> {});
+                    writeForAnotherClient();
                     driver.run((own, now) -> {});
                     answer(exchange);
                 }))
                 .isFalse();
+    }
+
+    private void writeForAnotherClient() {
+        ByteKeyCache.of(cache).router().gate().newWait().run(this::write);
     }
 
     private void write() {

@@ -38,9 +38,12 @@ final class ConsistencyMutants {
                 Mutant.ofTest("acks: only the living make a majority", "node.ClusterSizeTest", "countsTheDeadAndNotThoseThatLeft")
                         .edit("node/ClusterSize.java", "!record.hasStopped()", "record.state().isLiving()"),
                 Mutant.ofTest("majority: a member that has something newer agrees", "node.MajorityReadScenario", "aReadSeesWhatAMajorityHolds")
-                        .edit("replication/MajorityReads.java", "theirs != null && map.dots().state(theirs) == OrMap.State.UNKNOWN", "false"),
+                        .edit("replication/MajorityReads.java", "version.leftNanos() > 0", "false"),
                 Mutant.ofTest("majority: a member that knows of the end agrees", "node.MajorityReadScenario", "aReadSeesARemovalThatAMajorityHolds")
-                        .edit("replication/MajorityReads.java", "said.ended() && mine != null", "mine == null && said.ended()"),
+                        .edit("replication/MajorityReads.java", "new VersionState(dot, isDead,",
+                                "new VersionState(dot, false,"),
+                Mutant.ofTest("replies: a retry waits for nobody", "strong.sim.FreshnessLaws", "noUnmarkedAnswerIsOld")
+                        .edit("replication/OutgoingWrites.java", "unchanged.add(now, key);", ""),
                 Mutant.ofTest("session: a removal counts where its number was seen", SESSIONS, "aRemoveIsNotFollowedByAnOlderEntryThatANodeStillShows")
                         .edit(CHECK, "return known ? hasSurvived(now, shown.dot()) : ", "return known || "),
                 Mutant.ofTest("session: a removed entry may be shown again", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")

@@ -33,7 +33,8 @@ final class ReplicationMutants {
                         .edit("replication/send/PendingChange.java", "        newer.kills.forEach(this::addDead);\n",
                                 "        ownKills().clear();\n        newer.kills.forEach(this::addDead);\n"),
                 Mutant.of("a write waits for a timer", Nets.CALM, "stale")
-                        .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));",
+                        .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now)"
+                                        + " || isGroupDue(now));",
                                 "(isOverdue || fillsDatagram() && isTimely(now));"),
                 Mutant.ofTest("an acknowledgement is delayed, however many deltas came", "replication.send.AckTrackerTest",
                                 "asManyAsTheSmallestWindowHoldsDoNotWait")
@@ -171,7 +172,8 @@ final class ReplicationMutants {
                         .edit(EVICTOR, "        return Math.max(map.counts().liveBytes(), there);", "        return settings.maxBytes();"),
                 Mutant.ofTest("every change is sent in its own datagram", "replication.send.DeltaQueueTest",
                                 "aChangeLeavesAtOnceWhenNothingIsInFlightAndWhatComesMeanwhileSharesTheNext")
-                        .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));",
+                        .edit(DELTA_QUEUE, "(inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now)"
+                                        + " || isGroupDue(now));",
                                 "(inFlight.size() < 40 || isOverdue);"),
                 Mutant.ofTest("each full datagram is sent at once", "replication.send.DeltaQueueTest",
                                 "fullDatagramsLeaveTogetherOnceAMillisecond")

@@ -92,7 +92,7 @@ final class MajorityReadScenario {
         cluster.await("all have it", SECOND, cluster::equal);
         cluster.run(20 * SECOND);
         assertThat(read(members.get(0), "a")).isEqualTo("v");
-        assertThat(members.get(0).node().counters().sent(MessageKind.KEY_STATE)).isEqualTo(2);
+        assertThat(members.get(0).node().counters().sent(MessageKind.KEY_VERSIONS)).isEqualTo(2);
     }
 
     @Test

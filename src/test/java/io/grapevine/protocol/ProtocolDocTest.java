@@ -23,7 +23,8 @@ final class ProtocolDocTest {
         List<String> documented = new ArrayList<>();
         Matcher rows = MESSAGE.matcher(codecs(
                 MembershipCodec.class, DeltaCodec.class, DigestCodec.class, StreamCodec.class, KeyStateCodec.class,
-                RosterMessage.class, LeaseMessage.class, RemovalsMessage.class, PathMessage.class));
+                RosterMessage.class, LeaseMessage.class, RemovalsMessage.class,
+                KeyVersionsCodec.class, PathMessage.class));
         while (rows.find()) {
             documented.add(rows.group(1) + " " + rows.group(2));
         }

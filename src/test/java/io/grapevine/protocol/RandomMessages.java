@@ -29,6 +29,7 @@ import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginDigest;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
@@ -47,6 +48,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.protocol.ReplicationMessage.VersionState;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.LargeDifference;
@@ -56,6 +58,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Draws valid messages from a seeded random generator. Uses few origins, so that they repeat. */
 public final class RandomMessages {
@@ -150,6 +153,10 @@ public final class RandomMessages {
             case STREAM_ENTRIES -> new StreamEntries(list(8, this::version));
             case STREAM_END -> new StreamEnd(count());
             case STREAM_REFUSED -> new StreamRefused(text(0, 100));
+            case KEY_VERSIONS -> new KeyVersions(random.nextInt(), random.nextLong(), random.nextLong(1L << 62),
+                    random.nextInt(1 << 16), Stream.generate(() -> new VersionState(
+                            dot(), chance(), random.nextLong(1L << 62), random.nextLong(Long.MAX_VALUE)))
+                    .limit(random.nextInt(KeyVersions.MAX_VERSIONS + 1)).toList());
             case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
             case LEASE_REQUEST -> {
                 List<Long> runs = random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList();

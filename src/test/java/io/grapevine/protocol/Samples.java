@@ -26,6 +26,7 @@ import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyState;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginDigest;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
@@ -41,6 +42,7 @@ import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.protocol.ReplicationMessage.VersionState;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
 import java.nio.ByteBuffer;
@@ -117,6 +119,9 @@ final class Samples {
             case STREAM_ENTRIES -> new StreamEntries(List.of(version(SELF, 1), version(OTHER, 2), version(OTHER, 3)));
             case STREAM_END -> new StreamEnd(100_000);
             case STREAM_REFUSED -> new StreamRefused("not ready");
+            case KEY_VERSIONS -> new KeyVersions(12, 0x1234_5678_9abcL, 1L << 57, 2, List.of(
+                    new VersionState(new Dot(OTHER, 4_711), true, 0, 0),
+                    new VersionState(new Dot(OTHER, 4_712), false, 1L << 56, 60_000_000_000L)));
             case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
             case LEASE_REQUEST -> new LeaseMessage.Request(
                     7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));

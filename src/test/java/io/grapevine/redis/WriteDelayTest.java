@@ -74,6 +74,10 @@ final class WriteDelayTest {
     }
 
     private RedisConnection connect(EmbeddedChannel channel) {
+        return connect(driver, keys, channel);
+    }
+
+    static RedisConnection connect(NodeDriver driver, ByteKeyCache keys, EmbeddedChannel channel) {
         channel.freezeTime();
         Cluster cluster = new Cluster(driver, true);
         RedisLoop loop = RedisLoop.start(channel.eventLoop(), new RedisService(keys, cluster, "1.2.3", null, new ClientCounts()), SETTINGS,

@@ -117,11 +117,6 @@ public final class Cluster {
         return driver.staleness().reported(driver.nanos());
     }
 
-    /** Changes whenever a write has ended its wait without being safely replicated. */
-    public int unreplicatedCount() {
-        return driver.staleness().markCount();
-    }
-
     /** Notes that the node has a client. Returns whether it lacks a lease but expects one. Needs no lock. */
     public boolean isSettling(long nanos) {
         return driver.staleness().isSettling(nanos);

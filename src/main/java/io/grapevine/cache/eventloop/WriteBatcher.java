@@ -4,7 +4,7 @@ import io.grapevine.base.CacheFullException;
 import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.threads.ReplyGate;
+import io.grapevine.cache.threads.RequestWait;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,8 +12,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Collects the short writes of all connections of one event loop, and executes them together: at the end of the loop iteration, when the answers to the writes before them
- * are sent, or as soon as there are {@link ByteKeyCache#BATCH_SIZE}. So they take the node's lock once and share datagrams. Used only on that event loop.
+ * Collects the short writes of all connections of one event loop, and executes them together: at the end of the loop
+ * iteration, or as soon as there are {@link ByteKeyCache#BATCH_SIZE}. So they take the node's lock once, and share
+ * datagrams and one wait for the peers. Used only on that event loop.
  *
  * @param <W> the writes of one network interface
  */
@@ -23,7 +24,6 @@ public final class WriteBatcher<W extends BatchedWrite> {
     private static final int MAX_QUEUED_BYTES = 512 << 10;
 
     private final ByteKeyCache cache;
-    private final ReplyGate.Loop gate;
     private final Consumer<Throwable> onFailure;
     private List<Connection<W>> connections = new ArrayList<>();
     /** These two are used for one batch after the other. */
@@ -37,17 +37,14 @@ public final class WriteBatcher<W extends BatchedWrite> {
 
     /**
      * @param writes the writes of the connection that are not executed yet
+     * @param owner the wait of their requests
      * @param answer sends the responses
      */
-    private record Connection<W>(Collection<? extends W> writes, Runnable answer) {}
+    private record Connection<W>(Collection<? extends W> writes, RequestWait owner, Runnable answer) {}
 
-    /**
-     * @param gate that of the same event loop
-     * @param onFailure hears why writes have no result, or no answer
-     */
-    public WriteBatcher(ByteKeyCache cache, ReplyGate.Loop gate, Consumer<Throwable> onFailure) {
+    /** @param onFailure hears why writes have no result, or no answer */
+    public WriteBatcher(ByteKeyCache cache, Consumer<Throwable> onFailure) {
         this.cache = cache;
-        this.gate = gate;
         this.onFailure = onFailure;
     }
 
@@ -57,8 +54,8 @@ public final class WriteBatcher<W extends BatchedWrite> {
      * @param loop the event loop
      * @param writes the live queue of the connection, which may execute some of them earlier and add others
      */
-    public void add(Executor loop, Collection<? extends W> writes, Runnable answer) {
-        connections.add(new Connection<>(writes, answer));
+    public void add(Executor loop, Collection<? extends W> writes, RequestWait owner, Runnable answer) {
+        connections.add(new Connection<>(writes, owner, answer));
         writeCount += writes.size();
         for (W write : writes) {
             byte[] packed = write.packed();
@@ -72,8 +69,8 @@ public final class WriteBatcher<W extends BatchedWrite> {
     }
 
     /** As {@link #add}, for a request handler, inside of which no other request may be answered. */
-    public void addLater(Executor loop, W write, Runnable answer) {
-        connections.add(new Connection<>(List.of(write), answer));
+    public void addLater(Executor loop, W write, RequestWait owner, Runnable answer) {
+        connections.add(new Connection<>(List.of(write), owner, answer));
         if (++writeCount == ByteKeyCache.BATCH_SIZE) {
             loop.execute(this::executeIfAny);
         } else {
@@ -84,11 +81,7 @@ public final class WriteBatcher<W extends BatchedWrite> {
     private void executeAtEnd(Executor loop) {
         if (!endIsDue) {
             endIsDue = true;
-            loop.execute(() -> {
-                if (!gate.join(this::executeDue)) {
-                    executeDue();
-                }
-            });
+            loop.execute(this::executeDue);
         }
     }
 
@@ -104,13 +97,13 @@ public final class WriteBatcher<W extends BatchedWrite> {
     }
 
     /** Executes writes together, in their order. If one fails, it and those after it have no result. */
-    public void execute(Collection<? extends W> writes) {
+    public void execute(Collection<? extends W> writes, RequestWait owner) {
         if (hashes.length != writes.size()) {
             hashes = new long[writes.size()];
         }
         long beganNanos = timesNextBatch ? System.nanoTime() : 0;
         try {
-            cache.batches().executeAll(writes, hashes);
+            owner.run(() -> cache.batches().executeAll(writes, hashes));
         } catch (CacheFullException | RefusedAttemptException e) {
             // That is no failure of the node. The writes without a result are repeated one by one, and each gets its own refusal.
         } catch (RuntimeException | Error e) {
@@ -137,21 +130,27 @@ public final class WriteBatcher<W extends BatchedWrite> {
         connections = new ArrayList<>();
         writeCount = 0;
         queuedBytes = 0;
+        RequestWait batch = cache.router().gate().newWait();
         try {
             for (Connection<W> connection : ready) {
                 if (together.size() >= ByteKeyCache.BATCH_SIZE) {
                     // Other threads get the lock in between.
-                    execute(together);
+                    execute(together, batch);
                     together.clear();
                 }
                 for (W write : connection.writes()) {
                     together.add(write);
                 }
             }
-            execute(together);
+            execute(together, batch);
         } finally {
             // Also if not even the failure could be reported: the next batch must not execute them again.
             together.clear();
+            for (Connection<W> connection : ready) {
+                if (!connection.writes().isEmpty()) {
+                    connection.owner().share(batch);
+                }
+            }
             ready.forEach(this::answer);
         }
     }

@@ -107,7 +107,7 @@ final class BlobBody {
             } else if (!exchange.isClosed()) {
                 BlobUpload.Result result = done.result();
                 exchange.header(HttpHeaders.ETAG, BlobApi.etag(result.blob()));
-                exchange.onWritten();
+                exchange.runGuarded(upload::awaitPeers);
                 exchange.answer(result.created() ? 201 : 204);
             }
         });

@@ -54,8 +54,8 @@ public final class ConsistentRequests {
     public void read(HttpExchange exchange, ConsistencyHeaders asked, byte[] key, ReadAnswer answer) {
         run(exchange, asked, key, false, request -> {
             CacheEntry entry = asked.read() != null && request != null ? request.confirmed() : cache.get(key, cache.nanos());
-            if (asked.read() == Acks.MAJORITY) {
-                exchange.staleness().onConfirmed();
+            if (request != null && cache.consistency().replacesLease(request)) {
+                exchange.requestWait().ignoreLease();
             }
             return () -> exchange.runGuarded(() -> answer.send(entry));
         });
@@ -83,7 +83,7 @@ public final class ConsistentRequests {
             });
         };
         if (Acks.of(1).equals(asked.acks())) {
-            exchange.skipSync();
+            exchange.requestWait().skipPeers();
         }
         exchange.whenPrefixesKnown(() -> run(exchange, asked, write.address, false, request -> {
             WriteResult merged = cache.router().tryHere(owner, write.as(exchange.attempt()));
@@ -103,7 +103,7 @@ public final class ConsistentRequests {
             then.run();
         } else {
             if (acks.equals(Acks.of(1))) {
-                exchange.skipSync();
+                exchange.requestWait().skipPeers();
             }
             new WaitingWrites(exchange, asked, onMissed, then).begin(written, acks);
         }
@@ -216,7 +216,8 @@ public final class ConsistentRequests {
             waitingCount--;
             request.end();
         } else {
-            loop.vertx().setTimer(Math.max(1, request.pauseNanos() / 1_000_000), timer -> tryRun(exchange, asked, request, untilNanos, operation));
+            loop.vertx().setTimer(Math.max(1, request.pauseNanos() / 1_000_000),
+                    timer -> exchange.runGuarded(() -> tryRun(exchange, asked, request, untilNanos, operation)));
         }
     }
 
@@ -335,7 +336,7 @@ public final class ConsistentRequests {
                 AckResult acks = waits.get(i).end();
                 lowestCount = Math.min(lowestCount, acks.count());
                 if (!acks.isReached()) {
-                    exchange.skipSync();
+                    exchange.requestWait().skipPeers();
                     onMissed.accept(i, "the write was applied and is not undone, but after "
                             + Durations.format(Duration.ofNanos(asked.waitNanos())) + " only " + acks.count()
                             + " of the " + acks.needed() + " members that were asked for are known to hold it");

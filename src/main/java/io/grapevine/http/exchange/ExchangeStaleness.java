@@ -3,6 +3,7 @@ package io.grapevine.http.exchange;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.admin.Cluster;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.http.exchange.HttpExchange.Step;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.KeyPath;
@@ -20,11 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the response to one request is marked as stale, or refused for that ({@code http.whenStale}). For the
- * event loop of the request.
- *
- * <p>A response is unmarked only if the node was fresh after the request began and before its handler read anything.
- * The response to a write also needs a fresh node when it leaves, which shows that the write was replicated.
+ * Admits one request by the node's freshness, and does with its response what its {@link RequestWait} says: holds it
+ * back, marks it as stale, or refuses it ({@code http.whenStale}). For the event loop of the request.
  */
 public final class ExchangeStaleness {
 
@@ -39,18 +37,16 @@ public final class ExchangeStaleness {
 
     private final HttpExchange exchange;
     private final Cluster cluster;
-    /** The node's state before the handler ran. It may have caught up by the time of the response. */
-    private Staleness before = Staleness.FRESH;
-    /** Whether the answer rests on the node's lease. One of the leader or of a majority does not. */
-    private boolean needsLease;
-    /** As of the start of a write. A removal by prefix or a pipeline can answer long after a part of it gave up. */
-    private int unreplicatedCount;
+    private final RequestWait wait;
+    /** Sends the response that is held back. */
+    private @Nullable Step heldResponse;
     /** Whether the request counts among the {@linkplain HttpLoop#addOpenWrites open writes}. */
     private boolean isOpenWrite;
 
-    ExchangeStaleness(HttpExchange exchange, Cluster cluster) {
+    ExchangeStaleness(HttpExchange exchange, Cluster cluster, RequestWait wait) {
         this.exchange = exchange;
         this.cluster = cluster;
+        this.wait = wait;
     }
 
     // ---- before the handler
@@ -128,14 +124,12 @@ public final class ExchangeStaleness {
     }
 
     private void begin(Step handler) throws BadRequestException {
-        before = cluster.staleness(exchange.begunNanos());
-        needsLease = true;
-        if (refuses() && before.isStale() && !mayBeConfirmed()) {
-            refuse(before.reason());
+        wait.begin(cluster.staleness(exchange.begunNanos()), isWrite());
+        if (refuses() && wait.atStart().isStale() && !mayBeConfirmed()) {
+            refuse(wait.atStart().reason());
             return;
         }
         if (isWrite()) {
-            unreplicatedCount = cluster.unreplicatedCount();
             isOpenWrite = true;
             exchange.loop().addOpenWrites(1);
             exchange.onClose(this::end);
@@ -170,9 +164,9 @@ public final class ExchangeStaleness {
             return;
         }
         changes.whenCaughtUp(unlessClosed(() -> exchange.runAgain(() -> {
-            before = cluster.staleness(exchange.begunNanos());
-            if (refuses() && before.isStale()) {
-                refuse(before.reason());
+            wait.begin(cluster.staleness(exchange.begunNanos()), isWrite());
+            if (refuses() && wait.atStart().isStale()) {
+                refuse(wait.atStart().reason());
             } else if (refuses() && hasClientHungUp()) {
                 refuse(ABANDONED);
             } else {
@@ -185,30 +179,24 @@ public final class ExchangeStaleness {
     public <T> boolean admitKeys(List<T> items, Function<T, byte[]> keyOf) {
         for (T item : items) {
             if (!isStrong(keyOf.apply(item))) {
-                boolean isRefused = refuses() && before.isStale();
+                boolean isRefused = refuses() && wait.atStart().isStale();
                 if (isRefused) {
-                    refuse(before.reason());
+                    refuse(wait.atStart().reason());
                 }
                 return !isRefused;
             }
         }
-        onConfirmed();
+        wait.ignoreLease();
         return true;
-    }
-
-    /** The leader of the strong keys or a majority of the members confirms the answer. */
-    void onConfirmed() {
-        needsLease = false;
-        before = Staleness.FRESH;
     }
 
     /** The answer comes from strong keys that this node has not loaded yet. */
     void onStrongKeysLoading() {
-        before = Staleness.LOADING;
+        wait.begin(Staleness.LOADING, isWrite());
     }
 
     boolean isLoading() {
-        return before == Staleness.LOADING;
+        return wait.atStart() == Staleness.LOADING;
     }
 
     /** Answers 503 and ends the connection, so that a load balancer picks a node again. */
@@ -224,36 +212,70 @@ public final class ExchangeStaleness {
         if (exchange.response().headers().contains(ConsistencyHeaders.STALE)) {
             return true;
         }
-        return needsLease && exchange.route().usesLocalCopy() && (before.isStale() || isWrite() && mayBeUnreplicated());
+        return exchange.route().usesLocalCopy() && wait.isMarked();
     }
 
-    private boolean mayBeUnreplicated() {
-        return cluster.staleness().marksWrites() || cluster.unreplicatedCount() != unreplicatedCount;
+    /**
+     * Returns whether a response may leave now. Otherwise an error has replaced it, or it is held back.
+     *
+     * @param send tries again when the wait is over
+     */
+    boolean maySend(int status, Step send) {
+        boolean mayRefuse = mayRefuse(status);
+        switch (wait.verdict(mayRefuse)) {
+            case WAIT -> hold(send);
+            case REFUSE -> replaceResponse();
+            case SEND_MARKED -> {
+                return true;
+            }
+            case SEND -> {
+                // A handler may have set the mark itself.
+                if (!mayRefuse || !exchange.response().headers().contains(ConsistencyHeaders.STALE)) {
+                    // The verdict is final, even if the lease ends before the head is written.
+                    wait.ignoreLease();
+                    return true;
+                }
+                replaceResponse();
+            }
+        }
+        return false;
     }
 
-    /** Sends an error in place of a response that is about to leave, if that is due. Returns whether it did. */
-    boolean replaces(int status) {
+    private boolean mayRefuse(int status) {
         Route route = exchange.route();
         boolean showsData = status < 400 || status == 404 || status == 409 || status == 412;
         // The refusal of a feed can itself have the status 200.
-        if (!refuses() || !showsData || !route.usesLocalCopy() || route == Route.CHANGES) {
-            return false;
-        } else if (!isMarked()) {
-            // The decision is final, even if the lease ends before the head is written.
-            needsLease = false;
-            return false;
+        return refuses() && showsData && route.usesLocalCopy() && route != Route.CHANGES;
+    }
+
+    private void hold(Step send) {
+        // In a field, so that the body is freed together with its lease if the client leaves.
+        heldResponse = send;
+        if (!isOpenWrite) {
+            exchange.onClose(this::end);
         }
+        wait.whenReady(exchange.channel().eventLoop(), () -> {
+            Step held = heldResponse;
+            heldResponse = null;
+            if (held != null) {
+                exchange.runGuarded(held);
+            }
+        });
+    }
+
+    private void replaceResponse() {
         exchange.response().headers().clear();
         if (isWrite()) {
             exchange.refuseWithReason(504, UNCONFIRMED_WRITE);
         } else {
-            refuse(before.isStale() ? before.reason() : "no leader of the strong keys has confirmed this read");
+            Staleness atStart = wait.atStart();
+            refuse(atStart.isStale() ? atStart.reason() : "no leader of the strong keys has confirmed this read");
         }
-        return true;
     }
 
     /** The request is answered, or its client has left. */
     void end() {
+        heldResponse = null;
         if (isOpenWrite) {
             isOpenWrite = false;
             exchange.loop().addOpenWrites(-1);

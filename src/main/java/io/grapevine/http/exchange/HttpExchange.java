@@ -23,7 +23,7 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.cache.WriteRouter;
 import io.grapevine.cache.WrongTypeException;
 import io.grapevine.cache.threads.CallerName;
-import io.grapevine.cache.threads.ReplyGate;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.http.syntax.BadRequestException;
 import io.grapevine.http.syntax.Freshness;
 import io.grapevine.http.syntax.KeyPath;
@@ -77,6 +77,7 @@ public final class HttpExchange {
     private Route route;
     private long begunNanos;
     private final ExchangeMemory memory = new ExchangeMemory(this);
+    private final RequestWait requestWait;
     private final ExchangeStaleness staleness;
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
@@ -86,12 +87,6 @@ public final class HttpExchange {
     private @Nullable WriteAttempt attempt;
     private boolean isOutcomeUnknown;
     private boolean continued;
-    /** Whether the request has written, so that its response has to pass the {@link ReplyGate}. */
-    private boolean hasWritten;
-    /** Whether the response does not wait for the peers. */
-    private boolean synced;
-    /** How many steps of the request have writes that wait at the gate. */
-    private int heldStepCount;
     /** Whether the connection ends with the response, because the rest of the request will not be read. */
     private boolean closing;
     /** Whether the response is complete, although some of its parts may still have to be sent. */
@@ -100,8 +95,6 @@ public final class HttpExchange {
     private int pauseCount;
     /** Null until something waits for the stream or connection to close. */
     private @Nullable List<Runnable> closeListeners;
-    /** Sends the response that waits at the {@link ReplyGate}. */
-    private @Nullable Step heldResponse;
     /** How many writes to the response have not reached the socket. */
     private int unsentCount;
 
@@ -110,7 +103,8 @@ public final class HttpExchange {
         this.request = request;
         this.route = route;
         this.begunNanos = loop.cache().nanos();
-        this.staleness = new ExchangeStaleness(this, loop.service().cluster());
+        this.requestWait = loop.cache().router().gate().newWait();
+        this.staleness = new ExchangeStaleness(this, loop.service().cluster(), requestWait);
     }
 
     /** When the head of the request had arrived, or its wait for memory or a lease had ended, by the cache's clock. */
@@ -143,6 +137,11 @@ public final class HttpExchange {
 
     public ExchangeMemory memory() {
         return memory;
+    }
+
+    /** Gets the writes of each {@linkplain #runGuarded step}. */
+    public RequestWait requestWait() {
+        return requestWait;
     }
 
     public ExchangeStaleness staleness() {
@@ -236,10 +235,7 @@ public final class HttpExchange {
             List<Runnable> listeners = new ArrayList<>(2);
             listeners.add(listener);
             closeListeners = listeners;
-            response().closeHandler(closed -> {
-                heldResponse = null;
-                listeners.forEach(Runnable::run);
-            });
+            response().closeHandler(closed -> listeners.forEach(Runnable::run));
         }
     }
 
@@ -273,7 +269,7 @@ public final class HttpExchange {
             return;
         }
         memory.admitResponse(0);
-        if (claimWrites() && hold(() -> answer(status)) || staleness.replaces(status)) {
+        if (!staleness.maySend(status, () -> answer(status))) {
             return;
         }
         HttpServerResponse response = response();
@@ -303,8 +299,7 @@ public final class HttpExchange {
     public void answer(int status, AsciiString contentType, ByteBuf body) {
         if (isHead() || body.readableBytes() > BufferBudget.FREE_BYTES) {
             answer(status, contentType, new ResponseBody(0).add(body));
-        } else if (admits(0) && !(claimWrites() && hold(() -> answer(status, contentType, body)))
-                && !staleness.replaces(status)) {
+        } else if (admits(0) && staleness.maySend(status, () -> answer(status, contentType, body))) {
             beginBody(status, contentType, body.readableBytes());
             watch(response().end(BufferInternal.buffer(body)));
             onAnswered(status);
@@ -315,8 +310,7 @@ public final class HttpExchange {
     /** Sends a body, no faster than the client takes it. A read that finds no memory for it runs again later. */
     public void answer(int status, AsciiString contentType, ResponseBody body) {
         if (!admits(isHead() ? 0 : body.heldBytes())
-                || claimWrites() && hold(() -> answer(status, contentType, body))
-                || staleness.replaces(status)) {
+                || !staleness.maySend(status, () -> answer(status, contentType, body))) {
             return;
         }
         beginBody(status, contentType, body.length());
@@ -472,57 +466,6 @@ public final class HttpExchange {
         isOutcomeUnknown = true;
     }
 
-    /** Reports a write that a service has made for this request outside of its {@linkplain #runGuarded steps}. */
-    public void onWritten() {
-        hasWritten = true;
-    }
-
-    /** The client has asked not to wait for the peers, or no longer, or a quorum holds the write. */
-    void skipSync() {
-        hasWritten = true;
-        synced = true;
-    }
-
-    /** Takes what the event loop has just written as the writes of this request. Returns whether it has any. */
-    private boolean claimWrites() {
-        hasWritten |= route.changes(request.method()) && loop.replyGate().takeWritten();
-        return hasWritten;
-    }
-
-    /** Lets the writes of a step wait for the peers now, because the gate forgets them by the time of the response. */
-    void endStep() {
-        if (route.changes(request.method()) && loop.replyGate().takeWritten()) {
-            hasWritten = true;
-            heldStepCount += !synced && loop.replyGate().hold(this::onStepReleased) ? 1 : 0;
-        }
-    }
-
-    /** Returns false if the response to a write may leave now. Otherwise {@code send} runs when it may. */
-    private boolean hold(Step send) {
-        hasWritten = false;
-        heldStepCount += !synced && loop.replyGate().hold(this::onStepReleased) ? 1 : 0;
-        boolean isHeld = synced ? loop.replyGate().delay(this::sendHeld) : heldStepCount > 0;
-        // In a field, so that the body is freed together with its lease if the client leaves.
-        heldResponse = isHeld ? send : null;
-        return isHeld;
-    }
-
-    private void onStepReleased() {
-        if (--heldStepCount == 0) {
-            sendHeld();
-        }
-    }
-
-    private void sendHeld() {
-        Step held = heldResponse;
-        heldResponse = null;
-        if (held != null) {
-            // What the event loop has written meanwhile is not this request's.
-            loop.replyGate().takeWritten();
-            runGuarded(held);
-        }
-    }
-
     /** Writes a key of either kind. {@code then} runs at once for a merged key, and when the leader has answered for a strong one. */
     public void write(EntryWrite write, Consumer<WriteResult> then) {
         write(loop.cache().owners().of(write.address), write, then);
@@ -547,8 +490,7 @@ public final class HttpExchange {
             if (failure != null) {
                 fail(failure);
             } else {
-                skipSync();
-                staleness.onConfirmed();
+                requestWait.ignoreLease();
                 runGuarded(() -> then.accept(result));
             }
         });
@@ -563,7 +505,7 @@ public final class HttpExchange {
         }
         QueuedWrite queued = new QueuedWrite(this, write.as(attempt()), then);
         memory.pin();
-        loop.writes().addLater(channel().eventLoop(), queued, queued::answer);
+        loop.writes().addLater(channel().eventLoop(), queued, requestWait, queued::answer);
     }
 
     /** Runs a write as soon as the node can tell merged keys from strong ones, which takes a moment after its start. */
@@ -738,6 +680,7 @@ public final class HttpExchange {
         // A step within another one may belong to an exchange that was not told the caller.
         String before = CallerName.get();
         CallerName.set(caller == null ? before : caller.name());
+        RequestWait outer = requestWait.enter();
         try {
             step.run();
         } catch (BadRequestException e) {
@@ -749,7 +692,7 @@ public final class HttpExchange {
         } catch (RuntimeException | Error e) {
             fail(e);
         } finally {
-            endStep();
+            requestWait.exit(outer);
             CallerName.set(before);
         }
     }
@@ -757,8 +700,6 @@ public final class HttpExchange {
     /** Runs a step that has waited for memory or a lease. It must not see entries that have expired meanwhile. */
     void runAgain(Step step) {
         begunNanos = loop.cache().nanos();
-        // What the event loop has written meanwhile is not this request's.
-        loop.replyGate().takeWritten();
         runGuarded(step);
     }
 

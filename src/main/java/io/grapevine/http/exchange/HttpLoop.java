@@ -5,7 +5,6 @@ import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteBatcher;
-import io.grapevine.cache.threads.ReplyGate;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
@@ -21,7 +20,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
-import io.vertx.core.internal.ContextInternal;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -43,7 +41,6 @@ public final class HttpLoop {
     private final Vertx vertx;
     private final HttpService service;
     private final HttpSettings settings;
-    private final ReplyGate.Loop replyGate;
     private final WriteBatcher<BatchedWrite> writes;
     private final Etags etags = new Etags();
     private final Freshness freshness;
@@ -63,10 +60,8 @@ public final class HttpLoop {
     public HttpLoop(Vertx vertx, HttpService service, HttpSettings settings) {
         this.vertx = vertx;
         this.service = service;
-        ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
-        this.replyGate = service.cache().router().gate().on(context.nettyEventLoop());
         // A write without a result runs again on its own, and its failure is reported then.
-        this.writes = new WriteBatcher<>(service.cache(), replyGate, failure -> {});
+        this.writes = new WriteBatcher<>(service.cache(), failure -> {});
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings);
@@ -109,10 +104,6 @@ public final class HttpLoop {
 
     public MediaTypes mediaTypes() {
         return mediaTypes;
-    }
-
-    public ReplyGate.Loop replyGate() {
-        return replyGate;
     }
 
     /** Executes the small writes of all routes together. */

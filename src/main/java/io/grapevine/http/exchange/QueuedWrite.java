@@ -57,15 +57,13 @@ final class QueuedWrite implements BatchedWrite {
         WriteResult done = result;
         Throwable failed = failure;
         if (done == null && failed == null) {
-            // An earlier write has ended the batch, or the key has become strong. The other responses of the batch go
-            // first, because they wait for the peers together.
+            // An earlier write has ended the batch, or the key has become strong.
             executor.execute(() -> {
                 exchange.runGuarded(() -> exchange.write(write, then));
                 exchange.memory().unpin();
             });
             return;
         }
-        exchange.onWritten();
         exchange.runGuarded(() -> {
             if (failed != null) {
                 exchange.fail(failed);

@@ -37,11 +37,7 @@ public final class ScanRequests {
      */
     public void start(HttpExchange exchange, Scan scan, boolean endsWithExchange, Runnable onDone) {
         BooleanSupplier isWanted = () -> !endsWithExchange || !exchange.isClosed();
-        BooleanSupplier step = () -> {
-            boolean hasMore = isWanted.getAsBoolean() && scan.step();
-            exchange.endStep();
-            return hasMore;
-        };
+        BooleanSupplier step = () -> isWanted.getAsBoolean() && exchange.requestWait().call(scan::step);
         boolean added = scans.add(step, scan::pauseNanos, result -> exchange.runGuarded(() -> {
             result.run();
             if (isWanted.getAsBoolean()) {

@@ -121,7 +121,7 @@ public final class StrongRead {
     /** A scan may also meet merged keys, of which the leader knows nothing. */
     private void confirmKey() {
         if (key != null) {
-            exchange.staleness().onConfirmed();
+            exchange.requestWait().ignoreLease();
         }
     }
 

@@ -216,7 +216,7 @@ public final class FastPathEntries {
         Staleness staleness = admit(nanos);
         return staleness == null || staleness == Staleness.LOADING && options.ttlNanos() == WriteOptions.KEEP_TTL
                 ? null
-                : new FastPathPut(request, packed, options, nanos, staleness.isStale());
+                : new FastPathPut(request, packed, options, nanos, staleness);
     }
 
     /** The entry with room for a value of this length; null if the write is not a plain one of this node, or is refused. */
@@ -250,11 +250,8 @@ public final class FastPathEntries {
         return encoder;
     }
 
-    /** Encodes the 504 that replaces a marked response to a write; null if such responses are sent. */
-    @Nullable ResponseEncoder unconfirmedWrite() {
-        if (!loop.settings().refusesWhenStale()) {
-            return null;
-        }
+    /** Encodes the 504 that replaces a marked response to a write. */
+    ResponseEncoder unconfirmedWrite() {
         byte[] problem = Problem.bytes(504, ExchangeStaleness.UNCONFIRMED_WRITE, "", "");
         encoder.begin(GATEWAY_TIMEOUT).untrusted().date(loop.date()).staleIf(true).noCache(true)
                 .contentType(MediaType.PROBLEM).contentLength(problem.length).end(problem, 0, problem.length);

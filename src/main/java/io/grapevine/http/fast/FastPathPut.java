@@ -4,6 +4,7 @@ import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.Put;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.http.syntax.RetryHeaders;
+import io.grapevine.node.Staleness;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.AsciiString;
@@ -16,7 +17,7 @@ final class FastPathPut extends Put {
 
     private final Function<byte[], HttpRequest> request;
     private final long sinceNanos;
-    private final boolean wasStale;
+    private final Staleness staleness;
     private @Nullable String caller;
     private long deadlineMillis = WriteAttempt.NO_DEADLINE;
     private boolean hasIdempotencyKey;
@@ -27,14 +28,14 @@ final class FastPathPut extends Put {
      * @param request returns the request for a key, if Vert.x has to handle it
      * @param packed as in {@link Put}
      * @param sinceNanos when the request was complete
-     * @param wasStale whether the node was stale then
+     * @param staleness the node's state then
      */
     FastPathPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options, long sinceNanos,
-            boolean wasStale) {
+            Staleness staleness) {
         super(packed, options);
         this.request = request;
         this.sinceNanos = sinceNanos;
-        this.wasStale = wasStale;
+        this.staleness = staleness;
     }
 
     /** Sets who sent the request. */
@@ -85,8 +86,8 @@ final class FastPathPut extends Put {
         return head;
     }
 
-    boolean wasStale() {
-        return wasStale;
+    Staleness staleness() {
+        return staleness;
     }
 
     long sinceNanos() {

@@ -4,6 +4,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.eventloop.WriteBatcher;
 import io.grapevine.cache.threads.CallerName;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.syntax.KeyPath;
 import io.netty.buffer.Unpooled;
@@ -36,6 +37,8 @@ final class PlainRequests {
     /** Writes that were accepted, and have no response yet. */
     private final Queue<FastPathPut> puts = new ArrayDeque<>();
 
+    /** What the queued puts wait for. It stays the same while the {@link WriteBatcher} has it. */
+    private @Nullable RequestWait wait;
     /** The path of the request that was accepted last. */
     private @Nullable String path;
     /** Whether the {@link WriteBatcher} has the queue of puts. */
@@ -179,6 +182,12 @@ final class PlainRequests {
         if (put == null || !access.permits(channel, loop.access(), false, authorization, key)) {
             return false;
         }
+        if (wait == null) {
+            wait = loop.loop().cache().router().gate().newWait();
+        }
+        if (!wait.atStart().isStale()) {
+            wait.begin(put.staleness(), true);
+        }
         puts.add(CallerName.isWanted() ? put.by(access.callerName(authorization)) : put);
         if (puts.size() == ByteKeyCache.BATCH_SIZE) {
             executePuts();
@@ -196,7 +205,7 @@ final class PlainRequests {
     void executePuts() {
         FastPathLoop loop = puts.isEmpty() ? null : shared.get();
         if (loop != null) {
-            loop.writes().execute(puts);
+            loop.writes().execute(puts, Objects.requireNonNull(wait));
             answerPuts(loop);
             loop.entries().onWritten();
         }
@@ -209,7 +218,7 @@ final class PlainRequests {
             then.run();
         } else if (!isBatched) {
             isBatched = true;
-            loop.writes().add(channel.eventLoop(), puts, () -> {
+            loop.writes().add(channel.eventLoop(), puts, Objects.requireNonNull(wait), () -> {
                 isBatched = false;
                 answerPuts(loop);
                 then.run();
@@ -218,14 +227,17 @@ final class PlainRequests {
     }
 
     private void answerPuts(FastPathLoop loop) {
+        RequestWait executed = Objects.requireNonNull(wait);
+        wait = isBatched ? executed : null;
         try {
-            if (loop.loop().replyGate().hold(onReleased)) {
+            if (executed.isWaiting()) {
                 responses.hold();
+                executed.whenReady(channel.eventLoop(), onReleased);
             }
             long nanos = loop.loop().cache().nanos() + loop.loop().cache().writeDelayNanos();
             for (FastPathPut put = puts.poll(); put != null; put = puts.poll()) {
                 if (put.isDone()) {
-                    responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive), put.wasStale());
+                    responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive), executed);
                     long slowNanos = loop.entries().takeSlowNanos();
                     if (slowNanos >= 0) {
                         loop.loop().watch().onSlow(channel, HttpMethod.PUT, put.key(), slowNanos);

@@ -1,9 +1,12 @@
 package io.grapevine.http.fast;
 
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,9 +28,8 @@ final class ResponseBuffer {
     private final Supplier<@Nullable FastPathLoop> shared;
     /** Where each response to a write begins and ends in {@link #bytes}, in pairs. */
     private int[] writeBounds = {};
-    /** Whether the node was stale when one of those writes began or was released. All of them are marked then. */
-    private boolean marksWrites;
-    private int writeCount;
+    /** The wait of each of those writes. Writes that ran together have the same one. */
+    private final List<RequestWait> waits = new ArrayList<>(1);
     private @Nullable ByteBuf bytes;
     /** How many calls of {@link #hold} await their {@link #release}. */
     private int holdCount;
@@ -40,15 +42,15 @@ final class ResponseBuffer {
     }
 
     /** Adds the response to a write, which has no body. Whether it is marked is known only when it leaves. */
-    void addWrite(ResponseEncoder answer, boolean wasStale) {
+    void addWrite(ResponseEncoder answer, RequestWait wait) {
+        int writeCount = waits.size();
         if (2 * writeCount == writeBounds.length) {
             writeBounds = Arrays.copyOf(writeBounds, 4 * writeCount + 2);
         }
         int from = bytes == null ? 0 : bytes.writerIndex();
         writeBounds[2 * writeCount] = from;
         writeBounds[2 * writeCount + 1] = from + answer.length();
-        writeCount++;
-        marksWrites |= wasStale;
+        waits.add(wait);
         add(answer);
     }
 
@@ -74,8 +76,6 @@ final class ResponseBuffer {
         if (--holdCount == 0) {
             setPaused(false);
             write();
-        } else {
-            checkStaleness();
         }
     }
 
@@ -112,35 +112,37 @@ final class ResponseBuffer {
         ByteBuf all = bytes;
         if (all != null) {
             bytes = null;
-            checkStaleness();
-            int writes = writeCount;
-            boolean marks = marksWrites;
-            writeCount = 0;
-            marksWrites = false;
-            below.writeAndFlush(marks ? markedStale(all, writes) : all);
+            ByteBuf sent = isAnyMarked() ? markedStale(all) : all;
+            waits.clear();
+            below.writeAndFlush(sent);
         }
     }
 
-    private void checkStaleness() {
-        FastPathLoop loop = writeCount == 0 ? null : shared.get();
-        marksWrites |= loop != null && loop.loop().service().cluster().staleness().marksWrites();
+    private boolean isAnyMarked() {
+        for (int i = 0; i < waits.size(); i++) {
+            if ((i == 0 || waits.get(i) != waits.get(i - 1)) && waits.get(i).isMarked()) {
+                return true;
+            }
+        }
+        return false;
     }
 
-    /** Returns a copy in which each response to a write is marked or replaced with 504, and releases the original. */
-    private ByteBuf markedStale(ByteBuf all, int writes) {
+    /** Returns a copy with the marks and the 504s that the waits demand, and releases the original. */
+    private ByteBuf markedStale(ByteBuf all) {
         try {
             FastPathLoop loop = shared.get();
-            ResponseEncoder refusal = loop == null ? null : loop.entries().unconfirmedWrite();
+            boolean refuses = loop != null && loop.loop().settings().refusesWhenStale();
             int markBytes = ResponseEncoder.STALE.length + ResponseEncoder.NO_STORE.length;
-            ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + writes * markBytes);
-            for (int i = 0; i < writes; i++) {
+            ByteBuf marked = below.alloc().directBuffer(all.readableBytes() + waits.size() * markBytes);
+            for (int i = 0; i < waits.size(); i++) {
                 int end = writeBounds[2 * i + 1];
-                if (refusal == null) {
+                RequestWait.Verdict verdict = waits.get(i).verdict(refuses);
+                if (verdict == RequestWait.Verdict.SEND_MARKED) {
                     marked.writeBytes(all, end - END_OF_HEAD_BYTES - all.readerIndex());
                     marked.writeBytes(ResponseEncoder.STALE).writeBytes(ResponseEncoder.NO_STORE);
-                } else {
+                } else if (verdict == RequestWait.Verdict.REFUSE && loop != null) {
                     marked.writeBytes(all, writeBounds[2 * i] - all.readerIndex());
-                    refusal.appendTo(marked);
+                    loop.entries().unconfirmedWrite().appendTo(marked);
                     all.readerIndex(end);
                 }
             }
@@ -155,7 +157,7 @@ final class ResponseBuffer {
         ByteBuf unsent = bytes;
         if (unsent != null) {
             bytes = null;
-            writeCount = 0;
+            waits.clear();
             unsent.release();
         }
     }

@@ -114,8 +114,8 @@ final class RedisApi {
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Channel connection = exchange.channel();
-        Runnable end = commands.runner().run(connection, caller, database, request.commands(), session == null ? null : session::onKey,
-                exchange.memory()::moveTo, (replies, lease) -> {
+        Runnable end = commands.runner().run(connection, exchange.requestWait(), caller, database, request.commands(),
+                session == null ? null : session::onKey, exchange.memory()::moveTo, (replies, lease) -> {
             exchange.memory().takeFrom(lease);
             if (session != null) {
                 session.answer();

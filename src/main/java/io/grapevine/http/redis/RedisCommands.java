@@ -1,6 +1,7 @@
 package io.grapevine.http.redis;
 
 import io.grapevine.access.Caller;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -24,6 +25,7 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner) {
          * Called on the event loop of the request's connection.
          *
          * @param origin that connection
+         * @param wait that of the request, which gets the writes of the commands
          * @param caller who sends it; null if everybody may do everything
          * @param commands in the Redis protocol, at least one
          * @param onKey gets the {@linkplain io.grapevine.cache.Cache#address address} of each key that a command names; null if nobody wants to know
@@ -32,7 +34,8 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner) {
          *     commands if they are too long together, or if the client leaves or the node stops before
          * @return ends the commands when the client has gone
          */
-        Runnable run(Channel origin, @Nullable Caller caller, int database, ByteBuf commands, @Nullable Consumer<byte[]> onKey,
-                Consumer<BufferBudget.Lease> onLease, BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
+        Runnable run(Channel origin, RequestWait wait, @Nullable Caller caller, int database, ByteBuf commands,
+                @Nullable Consumer<byte[]> onKey, Consumer<BufferBudget.Lease> onLease,
+                BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
     }
 }

@@ -82,7 +82,7 @@ final class RestoreApi {
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Promise<byte[]> answered = Promise.promise();
         // The lease of the body covers the commands, whose replies are short.
-        commands.runner().run(exchange.channel(), caller, database, batch, null,
+        commands.runner().run(exchange.channel(), exchange.requestWait(), caller, database, batch, null,
                 BufferBudget.Lease::exempt, (replies, lease) -> {
             byte[] bytes = ByteBufUtil.getBytes(replies);
             replies.release();

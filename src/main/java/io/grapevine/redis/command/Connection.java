@@ -43,11 +43,8 @@ public interface Connection {
     /** Executes and answers the writes before a command that may see their effect. */
     void executeWrites();
 
-    /**
-     * The command counts as a write: on the leader, its reply goes into the log. On an event loop, the connection sees
-     * by itself what was written during its turn, and this adds the writes of batches and scans.
-     */
-    void onWrite();
+    /** The command counts as a write: on the leader, its reply goes into the log. */
+    default void onWrite() {}
 
     /** The present command is answered later, by {@link #resume}. */
     void suspend();

@@ -48,6 +48,7 @@ public final class Gate {
     private final Runnable afterEach;
     private final FullCacheRules fullCache;
     private final StaleCommands stale;
+    private final UnchangedCommands unchanged;
     private @Nullable Places places;
 
     /**
@@ -67,6 +68,7 @@ public final class Gate {
         this.afterEach = afterEach;
         this.fullCache = new FullCacheRules(admission);
         this.stale = new StaleCommands(loop);
+        this.unchanged = new UnchangedCommands(cache);
     }
 
     /** Sets who knows where keys live, before the first command comes. */
@@ -179,7 +181,15 @@ public final class Gate {
         if (fullCache.applyTo(command)) {
             return (sameClient, sameRequest, into) -> runPart(sameClient, command, sameRequest, into);
         }
-        return command.looksOnce() ? command.handler() : (sameClient, sameRequest, into) -> atOneTime(command.handler(), sameClient, sameRequest, into);
+        Handler handler = handlerOf(client, command);
+        return command.looksOnce() ? handler : (same, kept, into) -> atOneTime(handler, same, kept, into);
+    }
+
+    /** The cache itself reports the batched writes that change nothing. */
+    private Handler handlerOf(Client client, Command command) {
+        Handler handler = command.handler();
+        boolean isWatched = unchanged.applyTo(client, command) && !(handler instanceof BatchedHandler);
+        return isWatched ? unchanged.around(command, handler) : handler;
     }
 
     private void begin(Client client, Command command, Request request) throws CommandException {
@@ -263,12 +273,13 @@ public final class Gate {
 
     /** As {@link #runHere}, for a command that was counted before, and has done another part elsewhere. */
     public void runPart(Client client, Command command, Request request, Reply into) throws CommandException {
+        Handler handler = handlerOf(client, command);
         if (fullCache.applyTo(command)) {
-            fullCache.run(command, command.handler(), client, request, into);
+            fullCache.run(command, handler, client, request, into);
         } else if (command.looksOnce()) {
-            command.handler().run(client, request, into);
+            handler.run(client, request, into);
         } else {
-            atOneTime(command.handler(), client, request, into);
+            atOneTime(handler, client, request, into);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.grapevine.redis.command;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.threads.ReplyGate;
 import io.grapevine.driver.LogContext;
 import io.netty.channel.EventLoop;
 import java.util.Objects;
@@ -21,14 +20,12 @@ public final class LoopContext {
     private final RedisCounters counters;
     private final LoopCounts counts = new LoopCounts();
     private final OrderedUses orderedUses = new OrderedUses();
-    private final ReplyGate.@Nullable Loop replyGate;
 
     public LoopContext(@Nullable EventLoop loop, RedisService service, RedisSettings settings, RedisCounters counters) {
         this.loop = loop;
         this.service = service;
         this.settings = settings;
         this.counters = counters;
-        this.replyGate = loop == null ? null : service.cache().router().gate().on(loop);
     }
 
     /** For the commands that the leader of strong keys runs, under the node's lock and on no event loop. */
@@ -62,10 +59,6 @@ public final class LoopContext {
 
     public OrderedUses orderedUses() {
         return orderedUses;
-    }
-
-    public ReplyGate.Loop replyGate() {
-        return Objects.requireNonNull(replyGate, "the leader holds back no replies");
     }
 
     /** Logs that a command failed because of an error in the node. */

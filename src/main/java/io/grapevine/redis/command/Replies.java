@@ -1,5 +1,6 @@
 package io.grapevine.redis.command;
 
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.net.tls.BufferBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -25,6 +26,7 @@ public final class Replies {
     private final BufferBudget budget = BufferBudget.ofProcess();
     private final LoopContext loop;
     private final Channel channel;
+    private final RequestWait wait;
     private final Runnable onReleased;
     private final Runnable release = this::release;
     private long writtenBytes;
@@ -33,14 +35,14 @@ public final class Replies {
     /** Whether {@link #onReleased} is going to be called when what was flushed so far has left. */
     private boolean awaitsSending;
     private boolean heldBack;
-    private boolean wrote;
     /** Called when everything was sent; null as long as the connection goes on. */
     private @Nullable Runnable onEnd;
 
     /** @param onReleased called when replies are held back no more, and when long ones have left */
-    public Replies(LoopContext loop, Channel channel, Runnable onReleased) {
+    public Replies(LoopContext loop, Channel channel, RequestWait wait, Runnable onReleased) {
         this.loop = loop;
         this.channel = channel;
+        this.wait = wait;
         this.onReleased = onReleased;
     }
 
@@ -71,9 +73,9 @@ public final class Replies {
         return unsentBytes() <= (budget.isTight() ? BufferBudget.FREE_BYTES : Math.min(MAX_UNSENT_BYTES, budget.maxBytes() / 2));
     }
 
-    /** The command has changed something. */
-    public void onWrite() {
-        wrote = true;
+    /** What the unsent replies wait for. They leave in order, so all commands of the connection share it. */
+    public RequestWait requestWait() {
+        return wait;
     }
 
     /** Whether replies are held back. */
@@ -107,9 +109,10 @@ public final class Replies {
         if (heldBack) {
             return;
         }
-        heldBack = wrote && loop.replyGate().hold(release);
-        wrote = false;
-        if (!heldBack) {
+        heldBack = wait.isWaiting();
+        if (heldBack) {
+            wait.whenReady(loop.loop(), release);
+        } else {
             flush();
         }
     }
@@ -121,7 +124,7 @@ public final class Replies {
 
     private void release() {
         heldBack = false;
-        if (!wrote) {
+        if (!wait.isWaiting()) {
             flush();
         }
         onReleased.run();

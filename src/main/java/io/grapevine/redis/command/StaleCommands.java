@@ -40,16 +40,10 @@ final class StaleCommands {
     }
 
     private Handler after(Consumer<Runnable> event, Handler rest) {
-        Handler resumed = (client, request, reply) -> {
-            rest.run(client, request, reply);
-            if (loop.replyGate().takeWritten()) {
-                client.connection().onWrite();
-            }
-        };
         return (client, request, reply) -> {
             Request kept = request.detached();
             client.connection().suspend();
-            event.accept(() -> loop.loop().execute(() -> client.connection().resume(kept, resumed)));
+            event.accept(() -> loop.loop().execute(() -> client.connection().resume(kept, rest)));
         };
     }
 

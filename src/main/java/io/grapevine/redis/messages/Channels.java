@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,7 +93,7 @@ public final class Channels implements MessageReceiver {
 
     void subscribe(Client client, ChannelKind kind, ByteName name) throws CommandException {
         if (client.subscriptions().add(kind, name)) {
-            cache.atomically(() -> {
+            changeSubscribers(() -> {
                 if (subscriptionCount++ == 0) {
                     receiving = messages.receive(this);
                     onBusyOrQuiet.run();
@@ -108,9 +109,14 @@ public final class Channels implements MessageReceiver {
         }
     }
 
+    /** The peers get the new counts, but the client's reply does not wait for that. */
+    private void changeSubscribers(Supplier<@Nullable Void> change) {
+        cache.router().gate().withoutWait(() -> cache.<@Nullable Void>atomically(change));
+    }
+
     void unsubscribe(Client client, ChannelKind kind, ByteName name) {
         if (client.subscriptions().remove(kind, name)) {
-            cache.atomically(() -> {
+            changeSubscribers(() -> {
                 Subscribers subscribers = of(kind).get(name);
                 if (subscribers != null) {
                     subscribers.since.remove(client);

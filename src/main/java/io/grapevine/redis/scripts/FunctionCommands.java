@@ -2,6 +2,7 @@ package io.grapevine.redis.scripts;
 
 import io.grapevine.cache.redis.SharedLibraries;
 import io.grapevine.cache.WriteAdmission;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
@@ -124,8 +125,10 @@ public final class FunctionCommands {
 
     /** Suspends the client until the other nodes have the change, because its next command may be an {@code FCALL} that runs on the leader. */
     private void answerChange(Client client, Request request, Reply reply, Handler answer) throws CommandException {
-        Request kept = request.detached();
-        if (!client.isExecuting() && loop.replyGate().hold(() -> client.connection().resume(kept, answer))) {
+        RequestWait wait = client.isExecuting() ? null : client.connection().replies().requestWait();
+        if (wait != null && wait.isWaiting()) {
+            Request kept = request.detached();
+            wait.whenReady(loop.loop(), () -> client.connection().resume(kept, answer));
             client.connection().suspend();
         } else {
             client.connection().onWrite();

@@ -225,7 +225,6 @@ public final class ConfigCommands {
         }
         changed.putAll(wanted);
         effects.forEach(Runnable::run);
-        // The reply waits until the other nodes have a setting that holds for all.
         client.connection().onWrite();
         reply.ok();
     }

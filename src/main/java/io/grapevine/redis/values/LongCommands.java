@@ -66,9 +66,10 @@ public final class LongCommands {
             return;
         }
         Request kept = request.detached();
-        boolean added = scans.add(() -> connection.isOpen() && step.getAsBoolean(), pauseNanos, result -> connection.resume(kept, (sameClient, sameRequest, reply) -> {
+        BooleanSupplier next = () -> connection.isOpen() && connection.replies().requestWait().call(step::getAsBoolean);
+        boolean added = scans.add(next, pauseNanos, result -> connection.resume(kept, (same, sameRequest, reply) -> {
             result.run();
-            onDone.run(sameClient, sameRequest, reply);
+            onDone.run(same, sameRequest, reply);
         }));
         if (!added) {
             throw new CommandException("ERR too many clients are reading all keys already; retry later");

@@ -363,6 +363,10 @@ public final class WaitingClients {
             Handler answer = waiter.attempt.run(written::add);
             return answer == null ? null : (sameClient, sameRequest, into) -> {
                 written.forEach(Entries.writesOf(sameClient));
+                if (!written.isEmpty() && !sameClient.isAtLeader()) {
+                    // These writes ran outside of the client's own turn, so its reply does not wait for them yet.
+                    cache.router().onUnchanged(waiter.keys.stream().map(ByteName::bytes).toList());
+                }
                 answer.run(sameClient, sameRequest, into);
             };
         } catch (CommandException | RuntimeException e) {

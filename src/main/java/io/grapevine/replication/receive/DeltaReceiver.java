@@ -334,7 +334,7 @@ public final class DeltaReceiver {
     }
 
     /** Gives an entry another ttl, if it is here and was not touched later. */
-    private void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
+    public void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
         Entry entry = map.dots().entry(dot);
         boolean wasExpired = entry != null && entry.leftNanos(now.nanos()) == 0;
         if (entry != null && wasExpired && touch > entry.touch()) {

@@ -253,7 +253,7 @@ public final class ActivePeers {
             if (delta == null) {
                 return null;
             }
-            connections.send(peerState, delta);
+            connections.send(now, peerState, delta);
         }
         return queue.next(now);
     }

@@ -10,6 +10,7 @@ public final class CongestionWindow {
     /** If datagrams are lost at random, a smaller window does not help. */
     static final int MIN_DATAGRAMS = 4;
 
+    private static final int INITIAL_DATAGRAMS = 10;
     public static final int MAX_DATAGRAMS = 40;
     /** The limit for a relay in another region. Most of its datagrams are on their way, and not in its buffer yet. */
     public static final int MAX_FAR_DATAGRAMS = 1_024;
@@ -23,7 +24,7 @@ public final class CongestionWindow {
     private static final int CHANCE_TIMEOUTS = 3;
 
     private final RttEstimator roundTrip;
-    private double size = 10;
+    private double size = INITIAL_DATAGRAMS;
     /** The last delta that had been sent when the window was halved. */
     private long halvedAt;
 
@@ -87,6 +88,11 @@ public final class CongestionWindow {
 
     boolean isRelay() {
         return isRelay;
+    }
+
+    /** Whether datagrams were lost of late. */
+    boolean isCongested() {
+        return isBackingOff() || size < INITIAL_DATAGRAMS;
     }
 
     boolean isBackingOff() {

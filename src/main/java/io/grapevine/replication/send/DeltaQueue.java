@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * Sends the changes for one peer, and repeats them until they are acknowledged. They wait in a {@link ChangeBuffer},
  * the {@link DeltaFiller} makes deltas of them, and the {@link CongestionWindow} limits what is in flight.
  *
- * <p>A change leaves at once if nothing is in flight; later changes share the next datagram (Nagle, RFC 896). Lost
+ * <p>A change leaves at once if nothing is in flight; later changes share the next datagram (Nagle, RFC 896). Those
+ * that a reply waits for are pipelined instead ({@link GroupCommit}), so that a write takes one round trip. Lost
  * changes are read from the map again, so the peer never gets an outdated value. A large entry is only announced then:
  * perhaps just the acknowledgement was lost, and the peer need not fetch it.
  *
@@ -39,6 +40,7 @@ public final class DeltaQueue {
     public static final int MAX_QUEUED_BYTES = 8 << 20;
     /** The smallest backlog that goes over TCP, and the longest frame, both in datagrams' worth of bytes. */
     private static final int MIN_STREAMED_DATAGRAMS = 3;
+
     private static final int MAX_STREAMED_DATAGRAMS = 16;
     static final int MAX_TRIES = 12;
     /** Full datagrams leave together, once per millisecond: the peer wakes up and answers once for all of them. */
@@ -51,9 +53,11 @@ public final class DeltaQueue {
     static final long RELAY_WAIT_NANOS = 20_000_000L;
     /** A peer that was late has caught up when it acknowledges a change so soon. Longer than the round trip between any two places, and much shorter than answers wait. */
     static final long CAUGHT_UP_NANOS = 250_000_000L;
+
     private static final int REORDERING = 3;
     /** How many waiting changes are searched for the oldest one; the queue is nearly in the order of age. */
     private static final int MAX_LOOKS = 1_024;
+
     private static final long SILENCE_NANOS = 500_000_000L;
 
     private final Origin peer;
@@ -72,6 +76,10 @@ public final class DeltaQueue {
     private final OverdueDeltas overdue = new OverdueDeltas();
     private final QueueDelay delay = new QueueDelay();
     private final StreamWindow streamWindow = new StreamWindow();
+    private final GroupCommit groupCommit = new GroupCommit();
+    /** Whether a change that a reply waits for was queued since the buffer was last empty. */
+    private boolean hasAwaited;
+
     private long sequence;
     private int inFlightBytes;
     private int inFlightDatagrams;
@@ -80,13 +88,16 @@ public final class DeltaQueue {
     private boolean isOverdue;
     /** Whether answers to writes wait for this peer. */
     private boolean isInSync = true;
+
     private Runnable skipListener = () -> {};
     private long lastAckNanos;
     /** Until when the peer surely accepts a delta over TCP; {@code NEVER} before its first acknowledgement. */
     private long streamUntilNanos = Deadlines.NEVER;
+
     private boolean isStreamedLost;
     /** How many changes were dropped since the peer last reported what it has, because the queue was full or no answer came. */
     private long lostCount;
+
     private long lostSinceNanos = Deadlines.NEVER;
 
     /**
@@ -113,8 +124,16 @@ public final class DeltaQueue {
      * @param items makes what is sent out of the changes
      * @param fetched waits for entries that were announced
      */
-    public DeltaQueue(Origin peer, int session, int payloadBytes, OrMap map, ReplicationCounters counters,
-            RttEstimator overallRtt, DeltaItems items, FetchedEntries fetched, PendingMoves moves) {
+    public DeltaQueue(
+            Origin peer,
+            int session,
+            int payloadBytes,
+            OrMap map,
+            ReplicationCounters counters,
+            RttEstimator overallRtt,
+            DeltaItems items,
+            FetchedEntries fetched,
+            PendingMoves moves) {
         this.moves = moves;
         this.fetched = fetched;
         this.peer = peer;
@@ -154,6 +173,7 @@ public final class DeltaQueue {
         if (change.hops == Disseminator.HAND_ON) {
             window.onRelay();
         }
+        hasAwaited = change.holdsBack() || hasAwaited && !buffer.isEmpty();
         return buffer.offer(now, change);
     }
 
@@ -200,9 +220,23 @@ public final class DeltaQueue {
                 isOverdue = false;
                 int longBytes = budget.extraBytes();
                 int datagrams = isStreamed ? Math.min(maxDatagrams, (bytes - longBytes) / payloadBytes + 1) : 1;
+                if (datagrams == 1 && isPaced(now)) {
+                    datagrams = 0;
+                }
+                groupCommit.onSent(now);
                 streamWindow.onSent(longBytes);
-                inFlight.put(sequence, new SentDelta(sequence, now.nanos(), alone, bytes, datagrams, longBytes,
-                        streamWindow.transferNanos(), isStreamed, told));
+                inFlight.put(
+                        sequence,
+                        new SentDelta(
+                                sequence,
+                                now.nanos(),
+                                alone,
+                                bytes,
+                                datagrams,
+                                longBytes,
+                                streamWindow.transferNanos(),
+                                isStreamed,
+                                told));
                 inFlightDatagrams += datagrams;
                 inFlightBytes += bytes;
                 inFlightChanges += told.size();
@@ -219,8 +253,10 @@ public final class DeltaQueue {
      * a frame only soon after other deltas ({@link AckTracker#isContinuedBy}).
      */
     boolean wantsStream(Now now) {
-        boolean hasBacklog = buffer.leastBytes() + filler.partCount() * payloadBytes >= MIN_STREAMED_DATAGRAMS * payloadBytes;
-        boolean isStreaming = inFlight.isEmpty() ? hasBacklog : inFlight.lastEntry().getValue().isStreamed;
+        boolean hasBacklog =
+                buffer.leastBytes() + filler.partCount() * payloadBytes >= MIN_STREAMED_DATAGRAMS * payloadBytes;
+        boolean isStreaming =
+                inFlight.isEmpty() ? hasBacklog : inFlight.lastEntry().getValue().isStreamed;
         return (buffer.hasLongEntries() || isStreaming)
                 && !window.isRelay()
                 && !window.isBackingOff()
@@ -264,12 +300,28 @@ public final class DeltaQueue {
             return false;
         }
         return inFlightDatagrams < window.allowed()
-                && (inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupBegun(now));
+                && (inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupDue(now));
     }
 
-    /** Whether the first of these changes left at this very moment. Where answers wait, the last ones follow at once, too: one acknowledgement serves all. */
-    private boolean isGroupBegun(Now now) {
-        return now.nanos() == lastSentNanos && buffer.pending().iterator().next().holdsBack();
+    private boolean isGroupDue(Now now) {
+        return groupCommit.isDue(now) && isAwaited();
+    }
+
+    /** Whether a reply waits for a change in the buffer, which must not be empty. */
+    private boolean isAwaited() {
+        return hasAwaited || buffer.pending().iterator().next().holdsBack();
+    }
+
+    /**
+     * Whether the delta just filled is the last of a group. The rate of those is limited already, and on a long link
+     * they would use up the window although the peer has no backlog.
+     */
+    private boolean isPaced(Now now) {
+        return hasAwaited
+                && buffer.isEmpty()
+                && filler.partCount() == 0
+                && groupCommit.isDue(now)
+                && !window.isCongested();
     }
 
     /** Whether other datagrams left at this very moment, or long enough ago. If not, an acknowledgement is about to come. */
@@ -299,7 +351,8 @@ public final class DeltaQueue {
         int arrived = 0;
         SentDelta newest = null;
         double reach = window.reach();
-        Iterator<SentDelta> flights = inFlight.headMap(ack.highest(), true).values().iterator();
+        Iterator<SentDelta> flights =
+                inFlight.headMap(ack.highest(), true).values().iterator();
         List<SentDelta> lost = new ArrayList<>();
         while (flights.hasNext()) {
             SentDelta sent = flights.next();
@@ -474,22 +527,31 @@ public final class DeltaQueue {
 
     /** The changes that wait or are in flight. */
     Stream<PendingChange> queued() {
-        return Stream.concat(inFlight.values().stream().flatMap(sent -> sent.changes.stream()),
+        return Stream.concat(
+                inFlight.values().stream().flatMap(sent -> sent.changes.stream()),
                 Stream.concat(filler.partChanges(), buffer.all()));
+    }
+
+    /** The changes of a key that wait or are in flight. */
+    List<PendingChange> unacknowledged(Key key) {
+        List<PendingChange> changes = new ArrayList<>(0);
+        buffer.allOf(key).forEach(changes::add);
+        filler.partChanges().filter(part -> part.key.equals(key)).forEach(changes::add);
+        for (SentDelta sent : inFlight.values()) {
+            for (PendingChange change : sent.changes) {
+                if (change.key.equals(key)) {
+                    changes.add(change);
+                }
+            }
+        }
+        return changes;
     }
 
     /** The dots of a key that have died here, and whose end the peer has not acknowledged. */
     List<Dot> unacknowledgedKills(Key key) {
-        List<Dot> kills = new ArrayList<>();
-        buffer.allOf(key).forEach(change -> kills.addAll(change.kills));
-        for (SentDelta sent : inFlight.values()) {
-            for (PendingChange change : sent.changes) {
-                if (change.key.equals(key)) {
-                    kills.addAll(change.kills);
-                }
-            }
-        }
-        return kills;
+        return unacknowledged(key).stream()
+                .flatMap(change -> change.kills.stream())
+                .toList();
     }
 
     /** The peer is late, or gone: no reply waits for it any more. */
@@ -529,6 +591,9 @@ public final class DeltaQueue {
         }
         boolean waits = !buffer.isEmpty() && !isOverdue && inFlightDatagrams < window.allowed();
         long next = timeoutAtNanos();
+        if (waits && streamWindow.hasRoom() && isAwaited()) {
+            next = Deadlines.earlier(next, groupCommit.dueNanos());
+        }
         return waits ? Deadlines.earlier(next, overdueAtNanos()) : next;
     }
 

@@ -206,7 +206,8 @@ public final class Disseminator {
         }
     }
 
-    private boolean isAwaited() {
+    /** Whether a reply waits until all peers of the region have the next changes. */
+    public boolean isAwaited() {
         return activePeers.hasSyncWait() && settings.isSynchronous(regions.nearCount() + 1);
     }
 

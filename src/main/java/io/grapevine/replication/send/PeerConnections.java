@@ -9,11 +9,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP connection to each peer for which replies wait, or which gets long entries. It tells a paused process from one
  * that has ended, because the operating system closes the connections of the latter at once, and refuses new ones.
- * A closed connection alone proves nothing: a node closes all of its own after a pause.
+ * A closed connection alone proves nothing: a node closes all of its own after a pause. Nor does a refusal alone, or
+ * a reset in answer to a frame, because a firewall sends both. So only a quiet connection counts, and a peer whose
+ * connection carries deltas gets a second one, the watch.
  *
  * <p>It also carries the peer's deltas while they have a backlog. One frame then does the work of a dozen datagrams,
  * with one system call and one wake-up on each side, which saves a seventh of the CPU time under a load of writes.
@@ -48,6 +51,12 @@ public final class PeerConnections {
         private int probeCount;
 
         private int unansweredCount;
+        /** Whether the first of those was quiet. */
+        private boolean followsQuietEnd;
+        /** Whether a delta was sent since the last keep-alive. */
+        private boolean hasSentDelta;
+        /** Whether this process was paused since the last answer. */
+        private boolean mayCloseHere;
         /** Whether the peer has answered all keep-alives at some time since the last loss. */
         private boolean carriesDeltas;
 
@@ -55,6 +64,11 @@ public final class PeerConnections {
             this.peer = peer;
             this.stream = stream;
             this.usedNanos = nanos;
+        }
+
+        /** Whether the peer has answered all that was sent, so that no firewall has had a reason for a reset. */
+        private boolean isQuiet() {
+            return connected && unansweredCount == 0 && !hasSentDelta && !mayCloseHere;
         }
     }
 
@@ -64,27 +78,30 @@ public final class PeerConnections {
 
     /** Connects to the peer, or keeps the connection open. */
     void use(Now now, PeerState peer) {
-        PeerConnection latest = peer.connection;
+        peer.connection = keepOpen(now, peer, peer.connection);
+    }
+
+    private PeerConnection keepOpen(Now now, PeerState peer, @Nullable PeerConnection latest) {
         if (latest != null && now.nanos() - latest.usedNanos < RETRY_NANOS) {
-            return;
-        }
-        if (latest == null || !open.containsKey(latest.stream)) {
-            connect(now, peer);
+            return latest;
+        } else if (latest == null || !open.containsKey(latest.stream)) {
+            return connect(now, peer);
         } else if (latest.connected && now.nanos() - latest.usedNanos >= KEEP_ALIVE_NANOS) {
             latest.usedNanos = now.nanos();
             sendKeepAlive(latest);
         }
+        return latest;
     }
 
     private PeerConnection connect(Now now, PeerState peer) {
         PeerConnection connection = new PeerConnection(peer, wire.open(peer.address()), now.nanos());
         open.put(connection.stream, connection);
-        peer.connection = connection;
         return connection;
     }
 
     private void sendKeepAlive(PeerConnection connection) {
         connection.unansweredCount++;
+        connection.hasSentDelta = false;
         wire.send(connection.stream, KEEP_ALIVE);
     }
 
@@ -94,6 +111,8 @@ public final class PeerConnections {
         if (connection != null && --connection.unansweredCount == 0) {
             connection.carriesDeltas = true;
             connection.probeCount = 0;
+            connection.mayCloseHere = false;
+            connection.followsQuietEnd = false;
         }
     }
 
@@ -103,8 +122,11 @@ public final class PeerConnections {
         return connection != null && connection.carriesDeltas;
     }
 
-    void send(PeerState peer, Delta delta) {
-        wire.send(Objects.requireNonNull(peer.connection).stream, delta);
+    void send(Now now, PeerState peer, Delta delta) {
+        PeerConnection connection = Objects.requireNonNull(peer.connection);
+        connection.hasSentDelta = true;
+        wire.send(connection.stream, delta);
+        peer.watch = keepOpen(now, peer, peer.watch);
     }
 
     /** A delta that went over the connection was not acknowledged in time. */
@@ -117,10 +139,23 @@ public final class PeerConnections {
     }
 
     void close(PeerState peer) {
-        PeerConnection latest = peer.connection;
+        close(peer.connection);
+        close(peer.watch);
         peer.connection = null;
+        peer.watch = null;
+    }
+
+    private void close(@Nullable PeerConnection latest) {
         if (latest != null && open.remove(latest.stream) != null) {
             wire.close(latest.stream);
+        }
+    }
+
+    /** This process was paused, and closes its connections itself. */
+    public void onPause() {
+        for (PeerConnection connection : open.values()) {
+            connection.mayCloseHere = true;
+            connection.followsQuietEnd = false;
         }
     }
 
@@ -141,7 +176,11 @@ public final class PeerConnections {
 
     public void onRefused(Now now, long stream) {
         PeerConnection connection = open.get(stream);
-        if (connection != null) {
+        if (connection == null) {
+            return;
+        }
+        connection.probeCount = MAX_PROBES;
+        if (connection.followsQuietEnd) {
             connection.peer.refusedNanos = Deadlines.earlier(connection.peer.refusedNanos, now.nanos());
         }
     }
@@ -155,7 +194,14 @@ public final class PeerConnections {
         if (now.nanos() - connection.usedNanos < IDLE_NANOS
                 && connection.probeCount < MAX_PROBES
                 && connection.peer.refusedNanos == Deadlines.NEVER) {
-            connect(now, connection.peer).probeCount = connection.probeCount + 1;
+            PeerConnection probe = connect(now, connection.peer);
+            probe.probeCount = connection.probeCount + 1;
+            probe.followsQuietEnd = connection.isQuiet() || connection.followsQuietEnd;
+            if (connection.peer.watch == connection) {
+                connection.peer.watch = probe;
+            } else {
+                connection.peer.connection = probe;
+            }
         }
     }
 }

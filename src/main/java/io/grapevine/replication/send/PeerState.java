@@ -24,6 +24,8 @@ public final class PeerState {
     public @Nullable AckTracker ackTracker;
     /** The last one; null if no answer has waited for the peer. */
     PeerConnections.@Nullable PeerConnection connection;
+    /** A second one that carries no deltas; null until the first has carried some. */
+    PeerConnections.@Nullable PeerConnection watch;
 
     public long toldNanos;
     public long differsSinceNanos;
@@ -34,7 +36,7 @@ public final class PeerState {
     boolean isListed;
     /** Whether the peer has announced the end of its process. */
     public boolean hasStopped;
-    /** Since when its host has refused connections; {@code NEVER} if it accepts them. */
+    /** When its host closed an open connection and refused a new one; {@code NEVER} if it accepts them. */
     long refusedNanos = Deadlines.NEVER;
     /** From the peer's last gossip message, as the fields below. */
     private long liveBytes;

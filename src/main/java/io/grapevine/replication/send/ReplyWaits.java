@@ -80,12 +80,17 @@ public final class ReplyWaits {
             return false;
         } else if (!peer.isWaitedFor()) {
             counters.changesNotSynced += peer.isLoading ? 0 : 1;
-            unlist(peer, wait.isDone() ? lastSerial + 1 : lastSerial);
+            proceedWithout(peer);
             return false;
         }
         hold(now, wait);
         change.holdBack(wait);
         return true;
+    }
+
+    /** The current reply does not wait for a peer that is loading or lagging. */
+    void proceedWithout(PeerState peer) {
+        unlist(peer, current == null || current.isDone() ? lastSerial + 1 : lastSerial);
     }
 
     private void hold(Now now, PendingReply wait) {

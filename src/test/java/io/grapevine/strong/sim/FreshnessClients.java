@@ -3,23 +3,31 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.grapevine.cache.Acks;
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.ConsistentRequest;
+import io.grapevine.cache.DocumentPatch;
+import io.grapevine.cache.EntryWrite;
+import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.threads.ReplyGate;
-import io.grapevine.driver.NodeDriver;
+import io.grapevine.cache.WriteResult;
 import io.grapevine.strong.sim.FreshnessJudge.Kind;
 import io.grapevine.strong.sim.FreshnessJudge.Write;
 import io.grapevine.strong.sim.MergedStep.ValueType;
+import io.grapevine.types.SetValue;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Clients whose requests take the steps of the HTTP server: the wait for a lease, the reply gate and the mark. */
+/** Clients that read and write, also with quorums and sessions, and repeat writes whose replies they do not await. */
 final class FreshnessClients {
 
     static final List<String> KEYS = List.of("plain-0", "plain-1", "plain-2", "document", "set", "ttl");
@@ -28,8 +36,6 @@ final class FreshnessClients {
 
     private static final long DAY_NANOS = Duration.ofDays(1).toNanos();
 
-    private record Server(SimulatedThread thread, ReplyGate.Loop gate) {}
-
     /** The machines that get no requests. */
     final Set<Machine> idle = new HashSet<>();
     /** The machines that have marked an answer, and those that have not marked one, since {@link #resetCounts}. */
@@ -37,12 +43,20 @@ final class FreshnessClients {
 
     final Set<Machine> serving = new HashSet<>();
     long longestWriteNanos;
+    /** The quorum reads that have had no unmarked answer. */
+    int openQuorumReadCount;
+    /** The share of the requests that have a session, that ask for a majority, and that are repeated. */
+    double optionShare;
 
     private final Deployment deployment;
     private final Simulator simulator;
     private final FreshnessJudge judge = new FreshnessJudge();
-    private final Map<NodeProcess, Server> servers = new HashMap<>();
+    private final Map<NodeProcess, SimulatedEventLoop> servers = new HashMap<>();
     private final Map<Machine, Long> memoryLostNanos = new HashMap<>();
+    /** For each key: the additions that were sent only once, and may be removed. */
+    private final Map<String, Deque<Write>> removable = new HashMap<>();
+
+    private String session = "";
 
     FreshnessClients(Deployment deployment) {
         this.deployment = deployment;
@@ -75,7 +89,18 @@ final class FreshnessClients {
                 write(simulator.pick(nodes), key, simulator.pick(PADDINGS));
             }
             readEverywhere(simulator.pick(KEYS));
+            if (!nodes.isEmpty() && simulator.chance(optionShare)) {
+                removeElement(simulator.pick(nodes), simulator.pick(List.of("document", "set")));
+            }
             simulator.runUntil(this::noteReloads, simulator.duration(2 * MILLI, 300 * MILLI));
+        }
+    }
+
+    /** Only reads for a time, so that the nodes keep their leases while their connections are idle. */
+    void read(long nanos) {
+        for (long endNanos = simulator.nanos() + nanos; simulator.nanos() < endNanos; ) {
+            readEverywhere(simulator.pick(KEYS));
+            simulator.runUntil(this::noteReloads, 500 * MILLI);
         }
     }
 
@@ -91,62 +116,140 @@ final class FreshnessClients {
 
     void write(NodeProcess node, String key, Kind kind, int padding) {
         Write write = judge.begin(key, kind, node, simulator.nanos());
-        serve(node, isMarked -> {
-            NodeDriver driver = node.driver();
-            long startedNanos = simulator.nanos();
-            // All simulated threads are one real thread, for which the driver has recorded other writes, too.
-            driver.takeSyncWait();
-            boolean isDone = apply(node, key, write, padding);
-            Runnable reply = () -> {
-                boolean isUnmarked =
-                        !isMarked && !driver.staleness().at(driver.nanos()).marksWrites();
-                write.repliedNanos = simulator.nanos();
-                write.isPromised = isUnmarked && isDone;
-                (isUnmarked ? serving : marking).add(node.machine());
-                longestWriteNanos = Math.max(longestWriteNanos, simulator.nanos() - startedNanos);
-                simulator.trace.detail("CLIENT", () -> key + ": " + write);
-                simulator.after(1, () -> readEverywhere(key));
-            };
-            if (!serverOf(node).gate.hold(reply)) {
-                reply.run();
+        send(node, key, write, padding);
+        if (kind == Kind.ADD && simulator.chance(optionShare)) {
+            repeatSoon(key, write);
+        } else if (kind == Kind.ADD) {
+            removable.computeIfAbsent(key, first -> new ArrayDeque<>()).add(write);
+        }
+    }
+
+    private void removeElement(NodeProcess node, String key) {
+        Write added = removable.getOrDefault(key, new ArrayDeque<>()).poll();
+        if (added != null && added.isPromised) {
+            Write removal = judge.follow(key, added, Kind.REMOVE, node, simulator.nanos());
+            send(node, key, removal, 0);
+            repeatSoon(key, removal);
+        }
+    }
+
+    /** The retry can reach any node, which may or may not have the first attempt. */
+    private void repeatSoon(String key, Write first) {
+        simulator.after(simulator.duration(MILLI / 10, 1_500 * MILLI), () -> {
+            List<NodeProcess> nodes = targets();
+            if (!nodes.isEmpty()) {
+                NodeProcess node = simulator.pick(nodes);
+                send(node, key, judge.follow(key, first, first.kind, node, simulator.nanos()), 0);
             }
+        });
+    }
+
+    private void send(NodeProcess node, String key, Write write, int padding) {
+        SimulatedRequest request = requestAt(node);
+        request.begin(true, () -> {
+            if (!simulator.chance(optionShare)) {
+                handle(request, node, key, write, padding).run();
+                return;
+            }
+            ConsistentRequest inSession = node.cache().consistency().request(session, key.getBytes(UTF_8), null);
+            request.whenConsistent(inSession, () -> {
+                Runnable reply = handle(request, node, key, write, padding);
+                return () -> {
+                    session = inSession.token();
+                    reply.run();
+                };
+            });
+        });
+    }
+
+    /** Makes a write, and returns the step that replies. */
+    private Runnable handle(SimulatedRequest request, NodeProcess node, String key, Write write, int padding) {
+        long startedNanos = simulator.nanos();
+        boolean isDone =
+                key.startsWith("plain") || NodeClient.at(node.machine()).shows(key);
+        WriteResult result = isDone ? apply(node.cache(), key, write, padding) : null;
+        Runnable reply = () -> request.reply(isMarked -> {
+            write.repliedNanos = simulator.nanos();
+            write.isPromised = !isMarked && isDone;
+            (isMarked ? marking : serving).add(node.machine());
+            longestWriteNanos = Math.max(longestWriteNanos, simulator.nanos() - startedNanos);
+            simulator.trace.detail("CLIENT", () -> key + ": " + write);
+            simulator.after(1, () -> readEverywhere(key));
+        });
+        if (result == null || !result.isDone() || !simulator.chance(optionShare)) {
+            return reply;
+        }
+        return () -> request.whenMajorityHolds(result, () -> {
+            write.hasQuorum = true;
+            reply.run();
         });
     }
 
     void readEverywhere(String key) {
         long beganNanos = simulator.nanos();
         for (NodeProcess node : targets()) {
-            serve(node, isMarked -> {
-                (isMarked ? marking : serving).add(node.machine());
-                if (!isMarked) {
-                    judge.check(key, shown(node, key), beganNanos, node);
-                }
-            });
+            SimulatedRequest request = requestAt(node);
+            request.begin(
+                    false,
+                    () -> request.reply(isMarked -> {
+                        (isMarked ? marking : serving).add(node.machine());
+                        if (!isMarked) {
+                            judge.check(key, shown(node, key), beganNanos, node, false);
+                        }
+                    }));
+            if (simulator.chance(optionShare)) {
+                readByQuorum(node, key);
+            }
         }
     }
 
-    private static boolean apply(NodeProcess node, String key, Write write, int padding) {
-        NodeClient client = NodeClient.at(node.machine());
-        MergedValues values = new MergedValues(node.cache(), key);
-        if (!key.startsWith("plain") && !client.shows(key)) {
-            return false;
-        }
-        switch (write.kind) {
-            case PUT -> {
-                byte[] value = (write.number + " ".repeat(padding)).getBytes(UTF_8);
-                node.cache().put(key.getBytes(UTF_8), value, WriteOptions.DEFAULT);
-            }
-            case DELETE -> client.remove(key);
-            case ADD ->
-                values.add(
-                        key.equals("set") ? ValueType.SET : ValueType.DOCUMENT, write.number, 0, WriteOptions.FOREVER);
-            case TOUCH -> client.renew(key, Duration.ofDays(write.number));
-        }
-        return true;
+    void readByQuorum(NodeProcess node, String key) {
+        long beganNanos = simulator.nanos();
+        SimulatedRequest request = requestAt(node);
+        openQuorumReadCount++;
+        request.begin(false, () -> {
+            ConsistentRequest read = node.cache().consistency().request("", key.getBytes(UTF_8), Acks.MAJORITY);
+            request.whenConsistent(read, () -> {
+                Set<Integer> shown = numbersOf(key, read.confirmed());
+                return () -> request.reply(isMarked -> {
+                    if (!isMarked) {
+                        openQuorumReadCount--;
+                        judge.check(key, shown, beganNanos, node, true);
+                    }
+                });
+            });
+        });
+    }
+
+    private static @Nullable WriteResult apply(ByteKeyCache cache, String key, Write write, int padding) {
+        byte[] address = key.getBytes(UTF_8);
+        return switch (write.kind) {
+            case PUT -> cache.put(address, (write.number + " ".repeat(padding)).getBytes(UTF_8), WriteOptions.DEFAULT);
+            case DELETE -> cache.remove(address, Precondition.NONE);
+            case ADD, REMOVE -> key.equals("set") ? changeSet(cache, address, write) : patch(cache, address, write);
+            case TOUCH -> cache.touch(address, write.number * DAY_NANOS, Precondition.NONE);
+        };
+    }
+
+    private static @Nullable WriteResult changeSet(ByteKeyCache cache, byte[] key, Write write) {
+        byte[] element = ("<" + write.number + ">").getBytes(UTF_8);
+        return write.kind == Kind.ADD
+                ? cache.values().changeField(key, element, SetValue.EMPTY, (set, by) -> set.add(by, element))
+                : cache.values()
+                        .removeElements(key, SetValue.EMPTY, List.of(element), (set, by) -> set.remove(by, element));
+    }
+
+    private static @Nullable WriteResult patch(ByteKeyCache cache, byte[] key, Write write) {
+        String json = "{\"<" + write.number + ">\":" + (write.kind == Kind.ADD ? "\"\"" : "null") + "}";
+        return cache.router()
+                .tryHere(EntryWrite.patch(key, DocumentPatch.merge(json.getBytes(UTF_8)), WriteOptions.DEFAULT));
     }
 
     private static Set<Integer> shown(NodeProcess node, String key) {
-        CacheEntry entry = new MergedValues(node.cache(), key).read();
+        return numbersOf(key, new MergedValues(node.cache(), key).read());
+    }
+
+    private static Set<Integer> numbersOf(String key, @Nullable CacheEntry entry) {
         if (entry == null) {
             return Set.of();
         } else if (key.equals("ttl")) {
@@ -157,27 +260,10 @@ final class FreshnessClients {
         return MergedValues.elementsOf(entry.value()).stream().boxed().collect(Collectors.toSet());
     }
 
-    /** @param handler is told whether its answer is marked */
-    private void serve(NodeProcess node, Consumer<Boolean> handler) {
-        NodeDriver driver = node.driver();
-        SimulatedThread thread = serverOf(node).thread;
-        Runnable request =
-                () -> handler.accept(driver.staleness().at(driver.nanos()).isStale());
-        thread.execute(() -> {
-            if (driver.staleness().isSettling(driver.nanos())) {
-                driver.whenSettled(() -> thread.execute(request));
-            } else {
-                request.run();
-            }
-        });
-    }
-
-    private Server serverOf(NodeProcess node) {
-        return servers.computeIfAbsent(node, first -> {
-            SimulatedThread thread = new SimulatedThread(simulator, node);
-            SimulatedEventLoop loop = new SimulatedEventLoop(thread, node.machine().clock);
-            return new Server(thread, node.cache().router().gate().on(loop));
-        });
+    SimulatedRequest requestAt(NodeProcess node) {
+        SimulatedEventLoop loop = servers.computeIfAbsent(
+                node, first -> new SimulatedEventLoop(new SimulatedThread(simulator, node), node.machine().clock));
+        return new SimulatedRequest(node, loop);
     }
 
     /** A load balancer sends requests from a node's first readiness on, and not after SIGTERM. */

@@ -25,6 +25,8 @@ final class FreshnessJudge {
         DELETE,
         /** Adds its number to a value that merges. */
         ADD,
+        /** Removes the number that an earlier write has added. */
+        REMOVE,
         /** Replaces the TTL with its number of days. */
         TOUCH
     }
@@ -36,12 +38,20 @@ final class FreshnessJudge {
         final long beganNanos;
         long repliedNanos = Long.MAX_VALUE;
         boolean isPromised;
+        /** Whether a majority has acknowledged it, so that quorum reads have to show it even if it was marked. */
+        boolean hasQuorum;
+        /** For an addition: whether a client has begun to remove its number. */
+        boolean isRemoved;
 
         private Write(int number, Kind kind, String node, long beganNanos) {
             this.number = number;
             this.kind = kind;
             this.node = node;
             this.beganNanos = beganNanos;
+        }
+
+        private boolean merges() {
+            return kind == Kind.ADD || kind == Kind.REMOVE;
         }
 
         private boolean precedes(Write later) {
@@ -65,17 +75,25 @@ final class FreshnessJudge {
         return write;
     }
 
+    /** Begins a write with the number of an earlier one: a retry, or the removal of what that has added. */
+    Write follow(String key, Write earlier, Kind kind, NodeProcess node, long nanos) {
+        Write write = new Write(earlier.number, kind, node.toString(), nanos);
+        earlier.isRemoved |= kind == Kind.REMOVE;
+        historyOf(key).add(write);
+        return write;
+    }
+
     /** @param shown the numbers of the writes that the read has returned; none for a missing key */
-    void check(String key, Set<Integer> shown, long beganNanos, NodeProcess node) {
-        Write missed = findMissed(key, shown, beganNanos);
+    void check(String key, Set<Integer> shown, long beganNanos, NodeProcess node, boolean isQuorumRead) {
+        Write missed = findMissed(key, shown, beganNanos, isQuorumRead);
         if (missed != null) {
             String history = historyOf(key).stream()
-                    .filter(write -> write.kind != Kind.ADD)
+                    .filter(write -> !write.merges() || write.number == missed.number)
                     .filter(write -> shown.contains(write.number) || write.beganNanos > missed.beganNanos - SECOND)
                     .map(write -> "\n  " + write)
                     .collect(Collectors.joining());
             throw new Violation(
-                    "old unmarked answer",
+                    isQuorumRead ? "old quorum read" : "old unmarked answer",
                     key + " at " + node + " at " + Trace.seconds(beganNanos) + " lacks " + missed + history);
         }
     }
@@ -83,20 +101,24 @@ final class FreshnessJudge {
     /** A node has lost its memory at a time, and its peers have given it back only this. That is a stated limit. */
     void onReloaded(String key, Set<Integer> shown, long lostNanos) {
         for (Write write : historyOf(key)) {
-            if (write.isPromised && write.beganNanos <= lostNanos && !reflects(key, shown, write)) {
+            if ((write.isPromised || write.hasQuorum)
+                    && write.beganNanos <= lostNanos
+                    && !reflects(key, shown, write)) {
                 write.isPromised = false;
+                write.hasQuorum = false;
             }
         }
     }
 
-    private @Nullable Write findMissed(String key, Set<Integer> shown, long beganNanos) {
+    private @Nullable Write findMissed(String key, Set<Integer> shown, long beganNanos, boolean isQuorumRead) {
         List<Write> history = historyOf(key);
         for (int index = history.size() - 1; index >= 0; index--) {
             Write write = history.get(index);
-            if (write.isPromised && write.repliedNanos < beganNanos) {
+            boolean isDue = write.isPromised || isQuorumRead && write.hasQuorum && write.kind == Kind.ADD;
+            if (isDue && write.repliedNanos < beganNanos) {
                 if (!reflects(key, shown, write)) {
                     return write;
-                } else if (write.kind != Kind.ADD) {
+                } else if (!write.merges()) {
                     return null;
                 }
             }
@@ -106,7 +128,9 @@ final class FreshnessJudge {
 
     private boolean reflects(String key, Set<Integer> shown, Write write) {
         if (write.kind == Kind.ADD) {
-            return shown.contains(write.number);
+            return write.isRemoved || shown.contains(write.number);
+        } else if (write.kind == Kind.REMOVE) {
+            return !shown.contains(write.number);
         }
         return historyOf(key).stream()
                 .anyMatch(source -> !source.precedes(write)

@@ -4,12 +4,19 @@ import static io.grapevine.strong.sim.FreshnessOperator.link;
 import static io.grapevine.strong.sim.MembershipOperatorLaws.holds;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.DocumentPatch;
+import io.grapevine.cache.EntryWrite;
+import io.grapevine.cache.Precondition;
+import io.grapevine.cache.WriteOptions;
 import io.grapevine.strong.sim.Deployment.Layout;
 import io.grapevine.strong.sim.FreshnessJudge.Kind;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.TestSize;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -74,6 +81,85 @@ final class FreshnessLaws {
                 run.clients.write(stale, "plain-0", Kind.DELETE, 0);
                 run.simulator.run(100 * MILLI);
             }
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5_000, 13_000})
+    void aFirewallThatRejectsPacketsDoesNotShortenTheWait(int idleMillis) {
+        for (int padding : List.of(0, 3_000)) {
+            with(3, run -> {
+                run.clients.write(run.process(0), "plain-0", Kind.PUT, padding);
+                run.reject(run.machine(2), idleMillis * MILLI);
+                run.clients.write(run.process(0), "plain-0", Kind.PUT, padding);
+                run.clients.read(3 * SECOND);
+                assertThat(run.clients.marking).containsOnly(run.machine(2));
+            });
+        }
+    }
+
+    /** The first attempt reaches the second node, but not the third. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRepeatedRemovalIsAcknowledgedOnlyWhenNoFreshNodeShowsItsTarget(int retriedAt) {
+        byte[] key = "user".getBytes(UTF_8);
+        EntryWrite create = patch(key, "{\"name\":\"ada\",\"role\":\"admin\"}");
+        EntryWrite put = EntryWrite.put(key, "admin".getBytes(UTF_8), WriteOptions.DEFAULT);
+        for (List<EntryWrite> story : List.of(
+                List.of(create, patch(key, "{\"role\":null}")),
+                List.of(create, EntryWrite.remove(key, Precondition.NONE)),
+                List.of(put, EntryWrite.remove(key, Precondition.PRESENT)))) {
+            with(3, run -> {
+                send(run, 0, story.get(0), isMarked -> {});
+                run.simulator.run(100 * MILLI);
+                run.cut(BOTH, "one link", link(run.machine(0), run.machine(2)));
+                send(run, 0, story.get(1), isMarked -> {});
+                run.simulator.run(20 * MILLI);
+                List<Boolean> marks = new ArrayList<>();
+                send(run, retriedAt, story.get(1), marks::add);
+                run.simulator.runUntil(() -> !marks.isEmpty(), 2 * SECOND);
+
+                assertThat(marks).containsExactly(false);
+                if (NodeClient.at(run.machine(2)).isFresh()) {
+                    CacheEntry shown = new MergedValues(run.process(2).cache(), "user").read();
+                    assertThat(shown == null ? "" : shown.text()).doesNotContain("admin");
+                }
+            });
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"plain-0", "document", "set", "ttl"})
+    void quorumReadsOfABusyKeyAreCurrentAndEndBehindACutLink(String key) {
+        with(3, run -> {
+            run.cut(BOTH, "one link", link(run.machine(0), run.machine(1)));
+            run.clients.run(3 * SECOND);
+            for (int count = 0; count < 100; count++) {
+                run.clients.write(run.process(count % 3), key, 0);
+                run.simulator.run(run.simulator.duration(MILLI / 2, 30 * MILLI));
+                run.clients.readByQuorum(run.process(count % 2), key);
+            }
+            run.simulator.run(3 * SECOND);
+            assertThat(run.clients.openQuorumReadCount).isZero();
+        });
+    }
+
+    /** Each way takes between half of the latency and one and a half, so no round trip exceeds three times that. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 50})
+    void concurrentWritesTakeOneRoundTrip(int latencyMillis) {
+        with(3, 1, deployment -> deployment.cluster.network.setLatency(latencyMillis * MILLI), run -> {
+            run.clients.run(3 * SECOND);
+            List<Long> durations = new ArrayList<>();
+            for (int count = 0; count < 400; count++) {
+                long beganNanos = run.simulator.nanos();
+                EntryWrite put = EntryWrite.put(("k" + count).getBytes(UTF_8), new byte[10], WriteOptions.DEFAULT);
+                send(run, 0, put, isMarked -> durations.add(run.simulator.nanos() - beganNanos));
+                run.simulator.run(latencyMillis * MILLI / 2);
+            }
+            run.simulator.run(SECOND);
+            assertThat(durations).hasSize(400);
+            assertThat(durations.stream().sorted().toList().get(300)).isLessThan(3L * latencyMillis * MILLI);
         });
     }
 
@@ -176,6 +262,18 @@ final class FreshnessLaws {
                     run.simulator.run(170 * MILLI);
                 }
             });
+        });
+    }
+
+    private static EntryWrite patch(byte[] key, String json) {
+        return EntryWrite.patch(key, DocumentPatch.merge(json.getBytes(UTF_8)), WriteOptions.DEFAULT);
+    }
+
+    private static void send(FreshnessOperator run, int node, EntryWrite write, Consumer<Boolean> client) {
+        SimulatedRequest request = run.clients.requestAt(run.process(node));
+        request.begin(true, () -> {
+            run.process(node).cache().router().tryHere(write);
+            request.reply(client);
         });
     }
 

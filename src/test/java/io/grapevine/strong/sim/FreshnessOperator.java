@@ -39,6 +39,7 @@ final class FreshnessOperator {
         int size = simulator.pick(List.of(3, 3, 3, 4, 5));
         try (Deployment deployment = new Deployment(simulator, layout, size, simulator.chance(0.3))) {
             FreshnessOperator operator = new FreshnessOperator(deployment);
+            operator.clients.optionShare = simulator.pick(List.of(0.1, 0.3, 0.5));
             if (simulator.chance(0.3)) {
                 operator.clients.idle.add(simulator.pick(deployment.running()));
             }
@@ -57,7 +58,7 @@ final class FreshnessOperator {
         Machine other =
                 simulator.pick(machines.stream().filter(next -> next != one).toList());
         Set<Protocol> protocols = Network.anyProtocols(simulator);
-        switch (simulator.random.nextInt(14)) {
+        switch (simulator.random.nextInt(15)) {
             case 0, 1 -> cut(protocols, one + " and " + other, link(one, other));
             case 2 -> cut(protocols, one + " to " + other, (from, to) -> from == one && to == other);
             case 3 -> cut(protocols, one + " to all", (from, to) -> from == one);
@@ -81,6 +82,7 @@ final class FreshnessOperator {
                 deployment.note("loses and delays packets");
                 deployment.cluster.network.setRoughness(simulator.random.nextDouble(0.3));
             }
+            case 12 -> reject(one, simulator.duration(MILLI, 15 * SECOND));
             default -> heal();
         }
     }
@@ -92,6 +94,13 @@ final class FreshnessOperator {
     void cut(Set<Protocol> protocols, String name, BiPredicate<Machine, Machine> blocks) {
         deployment.note("cuts " + protocols + " of " + name);
         deployment.cluster.network.add(new Cut(protocols, blocks));
+    }
+
+    /** After a time without writes, a firewall makes a running node look as if its process had ended. */
+    void reject(Machine machine, long idleNanos) {
+        clients.read(idleNanos);
+        deployment.note("rejects the packets to " + machine);
+        deployment.cluster.network.reject(machine);
     }
 
     void restart(Machine machine, boolean isOrderly, long downNanos) {

@@ -145,13 +145,14 @@ final class GossipPort implements DatagramTransport, StreamTransport {
         }
 
         void connect() {
+            if (cluster.network.rejects(peer)) {
+                cluster.simulator.after(cluster.network.nextDelayNanos(), this::onRefused);
+                return;
+            }
             outgoing.send(0, () -> {
                 NodeProcess listener = peer.process();
                 if (listener == null) {
-                    whileOpen(() -> {
-                        close();
-                        driver.onStreamRefused(number);
-                    });
+                    onRefused();
                 } else {
                     Stream accepted = listener.gossip().accept(this, machine);
                     otherEnd = accepted;
@@ -162,6 +163,10 @@ final class GossipPort implements DatagramTransport, StreamTransport {
 
         void send(byte[] body) {
             cluster.gossipBytes += body.length;
+            if (cluster.network.rejects(peer)) {
+                cluster.simulator.after(cluster.network.nextDelayNanos(), this::onReset);
+                return;
+            }
             outgoing.send(body.length, () -> {
                 Stream receiver = otherEnd;
                 if (receiver != null) {
@@ -196,6 +201,13 @@ final class GossipPort implements DatagramTransport, StreamTransport {
 
         private void onWritable() {
             whileOpen(() -> driver.onStreamWritable(number));
+        }
+
+        private void onRefused() {
+            whileOpen(() -> {
+                close();
+                driver.onStreamRefused(number);
+            });
         }
 
         private void onReset() {

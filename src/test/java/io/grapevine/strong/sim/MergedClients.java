@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.threads.ReplyGate;
+import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.strong.sim.MergedStep.Kind;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ final class MergedClients {
     private final Map<String, MergedModel> models = new LinkedHashMap<>();
     private final Map<String, ValueType> usualTypes = new HashMap<>();
     private final List<String> keys = new ArrayList<>();
-    private final Map<NodeProcess, ReplyGate.Loop> gates = new HashMap<>();
+    private final Map<NodeProcess, SimulatedEventLoop> loops = new HashMap<>();
     /** All nodes while the cluster is healthy, so that replies wait for them. Empty at other times. */
     private List<NodeProcess> healthyNodes = List.of();
     private final Map<NodeProcess, FeedMirror> mirrors = new HashMap<>();
@@ -127,19 +127,20 @@ final class MergedClients {
         });
     }
 
-    /** Runs the handler of a request, and passes its reply through the node's {@link ReplyGate}. */
+    /** Runs the handler of a request, and replies when its {@link RequestWait} allows that. */
     private void send(NodeProcess node, Runnable handler) {
         mirrors.computeIfAbsent(node, followed -> new FeedMirror(followed.cache(), keys));
-        ReplyGate.Loop gate = gates.computeIfAbsent(node, first -> node.cache().router().gate()
-                .on(new SimulatedEventLoop(new SimulatedThread(simulator, node), node.machine().clock)));
-        // All simulated threads are one real thread, for which the driver has also recorded the writes of the others.
-        node.driver().takeSyncWait();
+        SimulatedEventLoop loop = loops.computeIfAbsent(
+                node, first -> new SimulatedEventLoop(new SimulatedThread(simulator, node), node.machine().clock));
+        RequestWait wait = node.cache().router().gate().newWait();
         int first = knowledge.nextNumber();
-        handler.run();
+        wait.run(handler);
         List<MergedStep> steps = IntStream.range(first, knowledge.nextNumber()).mapToObj(knowledge::step).toList();
         boolean wasHealthy = !healthyNodes.isEmpty();
         Runnable reply = () -> simulator.after(0, () -> onReply(steps, wasHealthy ? healthyNodes : List.of()));
-        if (!gate.hold(reply)) {
+        if (wait.isWaiting()) {
+            wait.whenReady(loop, reply);
+        } else {
             reply.run();
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** The delays, losses and cuts between the machines. */
 final class Network {
@@ -25,6 +26,7 @@ final class Network {
     /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
     private double roughness;
     private long streamDelayNanos;
+    private @Nullable Machine rejecting;
     private int maxDatagramBytes = Integer.MAX_VALUE;
     /** When the last datagram was sent that has arrived, by sender and receiver. */
     private final Map<List<Machine>, Long> lastSentNanos = new HashMap<>();
@@ -71,12 +73,23 @@ final class Network {
         cuts.add(cut);
     }
 
+    /** A firewall answers the segments for a machine with resets, and drops all its other packets. */
+    void reject(Machine machine) {
+        rejecting = machine;
+        add(new Cut(EnumSet.allOf(Protocol.class), (from, to) -> from == machine || to == machine));
+    }
+
+    boolean rejects(Machine to) {
+        return to == rejecting;
+    }
+
     void remove(Cut cut) {
         cuts.remove(cut);
     }
 
     void heal() {
         cuts.clear();
+        rejecting = null;
         roughness = 0;
         streamDelayNanos = 0;
         maxDatagramBytes = Integer.MAX_VALUE;

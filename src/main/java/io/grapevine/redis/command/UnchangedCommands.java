@@ -1,0 +1,55 @@
+package io.grapevine.redis.command;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.threads.RequestWait;
+import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.resp.CommandException;
+import io.grapevine.redis.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Reports the keys of a write command that has found nothing to do, such as {@code PERSIST} without a TTL. Its reply
+ * then waits for the peers like that of the write which has done the work. For one event loop.
+ */
+final class UnchangedCommands {
+
+    private final ByteKeyCache cache;
+
+    UnchangedCommands(ByteKeyCache cache) {
+        this.cache = cache;
+    }
+
+    /** A script is left out, because each of its commands comes here. */
+    boolean applyTo(Client client, Command command) {
+        return command.mayWrite()
+                && !command.runsScript()
+                && !client.isAtLeader()
+                && cache.router().gate().syncsWrites();
+    }
+
+    Handler around(Command command, Handler handler) {
+        return (client, request, reply) -> {
+            RequestWait wait = client.connection().replies().requestWait();
+            long before = wait.reportCount();
+            handler.run(client, request, reply);
+            if (wait.reportCount() == before && !client.connection().isWaiting()) {
+                cache.router().onUnchanged(keysOf(command, request));
+            }
+        };
+    }
+
+    private List<byte[]> keysOf(Command command, Request request) {
+        List<byte[]> addresses = new ArrayList<>(1);
+        Keys keys = KeyPositions.keys(command);
+        try {
+            for (int key = keys.next(request, 0); key > 0; key = keys.next(request, key)) {
+                addresses.add(request.key(key));
+            }
+            return addresses;
+        } catch (CommandException invalidKey) {
+            // The command has not used this key, or it would have failed.
+            return addresses;
+        }
+    }
+}
