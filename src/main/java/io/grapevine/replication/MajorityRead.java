@@ -21,24 +21,39 @@ import org.jspecify.annotations.Nullable;
 public final class MajorityRead {
 
     /** What a member knew of the key at one moment. It is complete when all its parts have arrived. */
-    record Answer(long clock, long arrivedNanos, Set<VersionState> versions) {}
+    record Answer(long clock, long arrivedNanos, Set<VersionState> versions) {
+
+        /** Whether a version is too young to have ended before this answer. A change can continue an ended value. */
+        boolean precedes(Entry version) {
+            return version.timestamp() > clock
+                    && (version.isPlainValue() || versions.stream().anyMatch(shown -> shown.leftNanos() > 0));
+        }
+    }
 
     /** What one member has answered so far. */
     static final class Witness {
         final PeerState peer;
+        /** False for a member of the previous release. */
+        final boolean comparesVersions;
         /** The versions that were not dead there, and whose TTLs this node has merged. */
         final Set<Dot> checked = new LinkedHashSet<>();
 
-        @Nullable Answer incomplete;
-        @Nullable Answer first;
-        @Nullable Answer latest;
+        @Nullable
+        Answer incomplete;
+
+        @Nullable
+        Answer first;
+
+        @Nullable
+        Answer latest;
         /** Whether this node has merged all of one answer. */
         boolean isMerged;
 
         long askedNanos = Deadlines.NEVER;
 
-        Witness(PeerState peer) {
+        Witness(PeerState peer, boolean comparesVersions) {
             this.peer = peer;
+            this.comparesVersions = comparesVersions;
         }
 
         void add(Answer complete) {
@@ -46,9 +61,8 @@ public final class MajorityRead {
             latest = complete;
         }
 
-        /** A version that is younger than the first answer was neither removed nor touched before the read began. */
         boolean accepts(Entry version) {
-            return first != null && version.timestamp() > first.clock() || checked.contains(version.dot());
+            return !comparesVersions || checked.contains(version.dot()) || first != null && first.precedes(version);
         }
 
         boolean agreesWith(List<Entry> versions) {
@@ -62,11 +76,15 @@ public final class MajorityRead {
     /** 0 until the read has begun. */
     int request;
     /** The highest version when it began. Members of the previous release can compare only one. */
-    @Nullable Dot highest;
+    @Nullable
+    Dot highest;
 
     long triedNanos;
     long pauseNanos;
-    @Nullable Entry entry;
+
+    @Nullable
+    Entry entry;
+
     boolean coversAllVersions;
 
     public MajorityRead(long keyHash, Quorum quorum) {

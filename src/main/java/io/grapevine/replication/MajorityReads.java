@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +45,9 @@ final class MajorityReads {
     private static final long SHORTEST_PAUSE_NANOS = 2_000_000L;
     private static final long LONGEST_PAUSE_NANOS = 100_000_000L;
 
-    /** Fetches an entry that a member has. */
+    /** Fetches an entry that a member has. Returns false if this node is full. */
     interface Fetch {
-        void from(Now now, PeerState holder, Dot dot);
+        boolean from(Now now, PeerState holder, Dot dot);
     }
 
     private final OrMap map;
@@ -62,7 +61,12 @@ final class MajorityReads {
     private int lastRequest;
 
     /** @param roundTrips how long a question to a member and its answer take; 0 if that is not known */
-    MajorityReads(OrMap map, PeerTable peerTable, ReplicationOutput wire, DeltaReceiver receiver, Fetch fetch,
+    MajorityReads(
+            OrMap map,
+            PeerTable peerTable,
+            ReplicationOutput wire,
+            DeltaReceiver receiver,
+            Fetch fetch,
             ToLongFunction<Origin> roundTrips) {
         this.map = map;
         this.peerTable = peerTable;
@@ -86,8 +90,8 @@ final class MajorityReads {
         read.witnesses.values().forEach(witness -> merge(now, witness));
         List<Entry> versions = map.typed().versions(read.keyHash, now.nanos());
         if (hasQuorum(read, witness -> witness.agreesWith(versions))) {
-            read.coversAllVersions = hasQuorum(
-                    read, witness -> witness.agreesWith(versions) && readsKeyVersions.test(witness.peer.origin));
+            read.coversAllVersions =
+                    hasQuorum(read, witness -> witness.agreesWith(versions) && witness.comparesVersions);
             read.entry = versions.stream()
                     .filter(version -> !version.isEmptied())
                     .reduce((one, other) -> other.timestamp() > one.timestamp() ? other : one)
@@ -98,7 +102,9 @@ final class MajorityReads {
             read.triedNanos = now.nanos();
             read.pauseNanos = Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, 2 * read.pauseNanos));
             for (PeerState member : members(read)) {
-                ask(now, read, read.witnesses.computeIfAbsent(member.origin, first -> new Witness(member)), versions);
+                Witness witness = read.witnesses.computeIfAbsent(
+                        member.origin, run -> new Witness(member, readsKeyVersions.test(run)));
+                ask(now, read, witness, versions);
             }
         }
         return false;
@@ -123,7 +129,9 @@ final class MajorityReads {
 
     private static boolean hasQuorum(MajorityRead read, Predicate<Witness> counts) {
         Set<String> names = new TreeSet<>();
-        read.witnesses.values().stream().filter(counts).forEach(witness -> names.add(witness.peer.peer().name()));
+        read.witnesses.values().stream()
+                .filter(counts)
+                .forEach(witness -> names.add(witness.peer.peer().name()));
         return read.quorum.missing(names) == 0;
     }
 
@@ -141,7 +149,7 @@ final class MajorityReads {
             return;
         }
         witness.askedNanos = now.nanos();
-        if (!readsKeyVersions.test(peer.origin)) {
+        if (!witness.comparesVersions) {
             wire.send(peer.address(), new KeyState(read.request, false, read.keyHash, read.highest, false));
             return;
         }
@@ -197,12 +205,16 @@ final class MajorityReads {
         return read == null || read.keyHash != keyHash ? null : read.witnesses.get(from.origin);
     }
 
+    /** A version that is unknown here may end when it arrives, so it is fetched and left to the next answer. */
     private void answer(Now now, PeerState to, KeyVersions question) {
-        Stream<Dot> shown = map.typed().versions(question.keyHash(), now.nanos()).stream().map(Entry::dot);
-        List<VersionState> all = Stream.concat(shown, question.versions().stream().map(VersionState::dot))
-                .distinct()
-                .map(dot -> stateOf(now, dot))
-                .toList();
+        Set<Dot> dots = new LinkedHashSet<>();
+        map.typed().versions(question.keyHash(), now.nanos()).forEach(shown -> dots.add(shown.dot()));
+        for (VersionState asked : question.versions()) {
+            if (!lacks(asked) || !fetch.from(now, to, asked.dot())) {
+                dots.add(asked.dot());
+            }
+        }
+        List<VersionState> all = dots.stream().map(dot -> stateOf(now, dot)).toList();
         long clock = map.hlc().tick(now);
         for (int from = 0; from == 0 || from < all.size(); from += KeyVersions.MAX_VERSIONS) {
             List<VersionState> part = all.subList(from, Math.min(all.size(), from + KeyVersions.MAX_VERSIONS));
@@ -247,18 +259,25 @@ final class MajorityReads {
 
     private void merge(Now now, Witness witness, Answer answer) {
         // No value is given up for one that is missing.
-        boolean hasAll = answer.versions().stream().noneMatch(this::lacks);
+        if (answer.versions().stream().anyMatch(this::lacks)) {
+            return;
+        }
         for (VersionState version : answer.versions()) {
-            if (version.isDead() && hasAll) {
+            if (version.isDead()) {
                 map.mergeDead(now, List.of(version.dot()), RemovalCause.UNKNOWN);
-            } else if (!version.isDead() && map.dots().entry(version.dot()) != null) {
+            } else if (map.dots().entry(version.dot()) != null) {
                 long leftNanos = VersionedEntry.leftAfter(version.leftNanos(), now.nanos() - answer.arrivedNanos());
-                receiver.touchKnown(now, witness.peer.address(), version.dot(), version.touch(), leftNanos,
+                receiver.touchKnown(
+                        now,
+                        witness.peer.address(),
+                        version.dot(),
+                        version.touch(),
+                        leftNanos,
                         Disseminator.NOT_FORWARDED);
                 witness.checked.add(version.dot());
             }
         }
-        witness.isMerged |= hasAll;
+        witness.isMerged = true;
     }
 
     /** A version that has expired here is needed again only if the member has a later TTL for it. */

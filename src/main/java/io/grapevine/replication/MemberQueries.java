@@ -176,11 +176,12 @@ public final class MemberQueries {
         }
     }
 
-    private void fetch(Now now, PeerState holder, Dot dot) {
+    private boolean fetch(Now now, PeerState holder, Dot dot) {
         if (!evictor.isFull()) {
             entryFetcher.onAnnouncement(now, holder.address(), new Announcement(dot, EntryBlock.HEADER_BYTES + 1, List.of(), Disseminator.NOT_FORWARDED));
             entryFetcher.flush(now);
         }
+        return !evictor.isFull();
     }
 
     void onPeerGone() {

@@ -164,6 +164,21 @@ final class FreshnessLaws {
     }
 
     @Test
+    void aQuorumReadDoesNotShowAnIsolatedPutThatALaterRemovalEnds() {
+        with(3, run -> {
+            run.deployment.cutOff(List.of(run.machine(0)));
+            run.clients.read(2 * SECOND);
+            run.clients.write(run.process(0), "plain-0", Kind.PUT, 0);
+            run.clients.read(2 * SECOND);
+            run.clients.write(run.process(1), "plain-0", Kind.DELETE, 0);
+            run.simulator.run(SECOND);
+            run.deployment.cluster.network.heal();
+            run.clients.readByQuorum(run.process(0), "plain-0");
+            run.recover();
+        });
+    }
+
+    @Test
     void aNodeThatCannotFetchALargeValueIsStale() {
         with(3, run -> {
             run.cut(Set.of(Protocol.TCP), "one node", (from, to) -> from == run.machine(0) || to == run.machine(0));
