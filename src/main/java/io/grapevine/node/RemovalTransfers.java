@@ -14,6 +14,7 @@ import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.Removals;
 import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.replication.RetainedRemovals.Cursor;
+import io.grapevine.replication.send.PendingMoves;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,6 +53,10 @@ final class RemovalTransfers {
         @Nullable
         Cursor sent;
 
+        /** The next records, once they have been read. They wait for the moves before {@link #movesMark}. */
+        RetainedRemovals.@Nullable Slice next;
+
+        long movesMark;
         long stream = NO_STREAM;
         boolean isConnected;
         boolean hasCopy;
@@ -67,6 +72,7 @@ final class RemovalTransfers {
 
     private final Removals removals;
     private final RetainedRemovals retained;
+    private final PendingMoves moves;
     private final Membership membership;
     private final NodeStreams streams;
     private final List<Target> targets = new ArrayList<>();
@@ -76,9 +82,10 @@ final class RemovalTransfers {
     private boolean areTargetsCurrent;
     private boolean isStarting = true;
 
-    RemovalTransfers(Removals removals, Membership membership, NodeStreams streams) {
+    RemovalTransfers(Removals removals, PendingMoves moves, Membership membership, NodeStreams streams) {
         this.removals = removals;
         this.retained = removals.retained();
+        this.moves = moves;
         this.membership = membership;
         this.streams = streams;
     }
@@ -215,7 +222,15 @@ final class RemovalTransfers {
     }
 
     private void send(Now now, Target target) {
-        RetainedRemovals.Slice slice = retained.read(target.acknowledged);
+        if (target.next == null) {
+            target.next = retained.read(target.acknowledged);
+            target.movesMark = moves.mark();
+        }
+        if (!moves.areSettled(target.movesMark)) {
+            return;
+        }
+        RetainedRemovals.Slice slice = target.next;
+        target.next = null;
         boolean hasCopy = target.hasCopy || retained.hasRead(slice.next(), 0);
         RemovalsMessage.Type type = hasCopy ? RemovalsMessage.Type.UPDATE : RemovalsMessage.Type.PART;
         streams.send(target.stream, new RemovalsMessage(type, slice.records()));

@@ -632,6 +632,10 @@ public final class Replication {
         return writes;
     }
 
+    public PendingMoves moves() {
+        return moves;
+    }
+
     public IncomingDeltas deltas() {
         return deltas;
     }

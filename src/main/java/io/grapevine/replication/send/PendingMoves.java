@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * source in a cycle is one of its own targets, so none of its earlier removals or versions may arrive alone. Dead dots
  * need no rule, because an exchange applies them only after it has fetched all entries.
  *
+ * <p>Records of removals would make a peer cancel the versions that are on their way. They do not name their keys, so
+ * they wait for all earlier moves: {@link #mark}.
+ *
  * <p>Nothing here depends on the order in which deltas arrive.
  */
 public final class PendingMoves {
@@ -65,15 +68,17 @@ public final class PendingMoves {
     private static final class Move {
         final Key target;
         final Dot write;
+        final long serial;
         /** Null while no peer is being asked. */
         @Nullable
         CopyQuery query;
 
         boolean isCopied;
 
-        Move(Key target, Dot write) {
+        Move(Key target, Dot write, long serial) {
             this.target = target;
             this.write = write;
+            this.serial = serial;
         }
     }
 
@@ -89,9 +94,15 @@ public final class PendingMoves {
     /** By the hash of the key, which all its versions share. The oldest comes first. */
     private final Map<Long, Source> sources = new LinkedHashMap<>();
 
+    /** All moves, the oldest first. */
+    private final Set<Move> unsettled = new LinkedHashSet<>();
+    /** Moves that a mark waits for, although later ones have replaced them. A steady flow would starve it otherwise. */
+    private final List<Move> replaced = new ArrayList<>();
+
     private final StepWrites step;
     private int stepDepth;
-    private int moveCount;
+    private long lastSerial;
+    private long lastMark;
     private long nowNanos;
     private boolean hasReleased;
 
@@ -118,7 +129,7 @@ public final class PendingMoves {
         if (--stepDepth > 0) {
             return;
         }
-        if (step.pairCount() > 0 && moveCount + step.pairCount() <= MAX_MOVES_FOR_STEPS) {
+        if (step.pairCount() > 0 && unsettled.size() + step.pairCount() <= MAX_MOVES_FOR_STEPS) {
             nowNanos = now.nanos();
             List<Key> removed = step.removedKeys().stream()
                     .filter(key -> ownVersion(key) == null)
@@ -141,20 +152,35 @@ public final class PendingMoves {
         if (written == null) {
             return;
         }
-        if (moveCount >= MAX_MOVES) {
+        if (unsettled.size() >= MAX_MOVES && !replaced.isEmpty()) {
+            end(replaced.remove(0));
+        } else if (unsettled.size() >= MAX_MOVES) {
             Source oldest = sources.values().iterator().next();
             sources.remove(oldest.key.hash());
             oldest.moves.values().forEach(this::end);
         }
-        Move move = new Move(to, written.dot());
+        Move move = new Move(to, written.dot(), ++lastSerial);
         Move earlier = sources.computeIfAbsent(from.hash(), hash -> new Source(from, nowNanos))
                 .moves
                 .put(to.hash(), move);
-        moveCount++;
-        if (earlier != null) {
+        unsettled.add(move);
+        if (earlier != null && earlier.serial <= lastMark) {
+            replaced.add(earlier);
+        } else if (earlier != null) {
             end(earlier);
         }
         ask(now, move);
+    }
+
+    /** Returns a mark for the moves so far, for {@link #areSettled}. */
+    public long mark() {
+        lastMark = lastSerial;
+        return lastMark;
+    }
+
+    /** Whether all moves before a mark have reached a peer. */
+    public boolean areSettled(long mark) {
+        return unsettled.isEmpty() || unsettled.iterator().next().serial > mark;
     }
 
     public boolean withholds(long keyHash) {
@@ -223,7 +249,8 @@ public final class PendingMoves {
     /** Ends the moves that need not wait any longer. Returns whether any withheld change may be free to leave. */
     public boolean advance(Now now) {
         nowNanos = now.nanos();
-        if (!sources.isEmpty()) {
+        if (!unsettled.isEmpty()) {
+            replaced.removeIf(move -> tryEnd(now, move));
             sources.values().removeIf(source -> {
                 source.moves.values().removeIf(move -> tryEnd(now, move));
                 if (!source.isOverdue && nowNanos - source.sinceNanos >= OVERDUE_NANOS) {
@@ -331,7 +358,7 @@ public final class PendingMoves {
 
     private void end(Move move) {
         stopAsking(move);
-        moveCount--;
+        unsettled.remove(move);
         hasReleased = true;
     }
 }

@@ -69,8 +69,15 @@ final class MoveCrashLaws {
             }
             awaitEqualNodes(run);
             run.faults.setRoughness(random.nextBoolean() ? 0 : 0.1);
-            node(run, 1).machine().uplink.limit(random.nextBoolean() ? 30_000_000 : 1_000_000_000);
+            node(run, 1).machine().uplink.limit(8_000_000L << random.nextInt(6));
 
+            if (seed % 2 == 0) {
+                // Node 1 skips its slow peers. It then sends them its records of removals, and they start exchanges.
+                run.faults.pause(node(run, 2), 1_200 * MILLI);
+                run.faults.pause(node(run, 3), 1_200 * MILLI);
+                movers.forEach(Mover::move);
+                run.simulator.run(1_150 * MILLI);
+            }
             for (int round = random.nextInt(20, 50); round > 0; round--) {
                 movers.forEach(Mover::move);
                 runAndCheck(run, movers, run.simulator.duration(MILLI / 4, 80 * MILLI));

@@ -121,6 +121,22 @@ final class RenameScenario {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"RENAME b c", "MULTI;COPY b c;DEL b;EXEC"})
+    void theRecordOfARemovalDoesNotCancelATargetOnItsWay(String commands) {
+        withValue(LARGE, run -> {
+            // Such records are sent while a member is absent.
+            run.faults.powerOff(node(run, 3));
+            run.simulator.run(15 * SECOND);
+            node(run, 1).machine().uplink.limit(150_000);
+            send(run, "RENAME a b");
+            send(run, commands);
+
+            run.await("the old name stays", () -> !names(run, 2).contains("a"), run.cluster::describe);
+            assertThat(names(run, 2)).isNotEmpty();
+        });
+    }
+
     @Test
     void aQuorumReadDoesNotBringTheRemovalAlone() {
         withValue(LARGE, run -> {
