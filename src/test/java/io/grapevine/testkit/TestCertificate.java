@@ -63,7 +63,7 @@ public final class TestCertificate {
     }
 
     /**
-     * @param algorithm EC, RSA, RSASSA-PSS, Ed25519 or Ed448
+     * @param algorithm EC, RSA, RSA-512, RSASSA-PSS, Ed25519 or Ed448
      * @param life how long it is valid from now on; negative if it has expired
      */
     public TestCertificate issue(String name, String algorithm, Duration life) {
@@ -72,11 +72,11 @@ public final class TestCertificate {
 
     private static TestCertificate create(String name, String host, String algorithm, Duration life, @Nullable TestCertificate issuer) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm.replace("-512", ""));
             if (algorithm.equals("EC")) {
                 generator.initialize(new ECGenParameterSpec("secp256r1"));
             } else if (algorithm.startsWith("RSA")) {
-                generator.initialize(2_048);
+                generator.initialize(algorithm.equals("RSA-512") ? 512 : 2_048);
             }
             KeyPair keys = generator.generateKeyPair();
             KeyPair signer = issuer == null ? keys : issuer.keys;

@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProtocols;
 import io.netty.internal.tcnative.SSL;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -55,6 +56,10 @@ final class HalfClosingSslHandler extends SslHandler {
         if (ssl != 0 && (SSL.getShutdown(ssl) & SSL.SSL_RECEIVED_SHUTDOWN) != 0) {
             isInputClosed = true;
             context.fireUserEventTriggered(SslCloseCompletionEvent.SUCCESS);
+            if (SslProtocols.TLS_v1_2.equals(engine.getSession().getProtocol())) {
+                // TLS 1.2 has no half-close (RFC 5246 §7.2.1). The responses that this read produces still leave first.
+                context.executor().execute(this::closeOutbound);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.EdECKey;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,14 @@ record ServerCertificate(TlsProvider provider, String name, Instant notBefore, I
                 + (now.isAfter(each.getNotAfter().toInstant())
                         ? " expired at " + each.getNotAfter().toInstant()
                         : " is not valid before " + each.getNotBefore().toInstant()));
+    }
+
+    /** Why common clients cannot complete a handshake with this key; empty if they can. */
+    Optional<String> incompatibility() {
+        if (chain.get(0).getPublicKey() instanceof EdECKey key && key.getParams().getName().equals("Ed448")) {
+            return Optional.of("is for Ed448, which many clients do not support");
+        }
+        return provider.isWorking() ? Optional.empty() : Optional.of("fails in a trial handshake");
     }
 
     /** Whether clients that accept the other certificate may refuse this one. Some find their own way around an invalid issuer. */

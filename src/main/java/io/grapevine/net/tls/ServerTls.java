@@ -14,6 +14,8 @@ import org.slf4j.LoggerFactory;
 public final class ServerTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+    private static final String RENEWAL_KEYS = "a key that clients can use, such as P-256 or RSA with 2048 bits;"
+            + " a change to Ed448 needs a restart";
 
     private final String node;
     private final TlsFiles files;
@@ -79,6 +81,10 @@ public final class ServerTls {
                 if (next.isWorseThan(certificate, now)) {
                     throw latest.certificate().refusal(
                             "whose certificate " + next.invalidity(now).orElseThrow(), "certificates that are valid now");
+                }
+                if (next.incompatibility().isPresent()
+                        && !next.incompatibility().equals(certificate.incompatibility())) {
+                    throw latest.key().refusal("whose key " + next.incompatibility().get(), RENEWAL_KEYS);
                 }
                 certificate = next;
                 content = latest;

@@ -15,8 +15,9 @@ import javax.net.ssl.SSLException;
  * handshake, so it is used unless it would refuse a key that the JDK accepts.
  *
  * @param description its name for the log, with the reason if it is the JDK
+ * @param isWorking whether a trial handshake has succeeded
  */
-record TlsProvider(SslContext context, String description) {
+record TlsProvider(SslContext context, String description, boolean isWorking) {
 
     /** Only TLS 1.2 clients without session tickets need the cache, which is outside the heap. */
     private static final int MAX_NATIVE_SESSIONS = 1_024;
@@ -40,7 +41,7 @@ record TlsProvider(SslContext context, String description) {
             // Without arguments, BoringSSL generates and rotates the keys.
             sessions.setTicketKeys();
             if (tryHandshake(context, SslProvider.OPENSSL)) {
-                return new TlsProvider(context, "BoringSSL");
+                return new TlsProvider(context, "BoringSSL", true);
             }
         } catch (SSLException e) {
             // The JDK reports the error if it cannot use the certificate either.
@@ -51,8 +52,8 @@ record TlsProvider(SslContext context, String description) {
     private static TlsProvider jdk(SslContextBuilder server, String reason) throws SSLException {
         SslContext context = server.sslProvider(SslProvider.JDK).build();
         // The first handshake loads hundreds of classes, which must not stall an event loop.
-        tryHandshake(context, SslProvider.JDK);
-        return new TlsProvider(context, "the JDK, because " + reason);
+        boolean isWorking = tryHandshake(context, SslProvider.JDK);
+        return new TlsProvider(context, "the JDK, because " + reason, isWorking);
     }
 
     /** Runs a handshake in memory, and returns whether it succeeded. BoringSSL does not parse a key before that. */

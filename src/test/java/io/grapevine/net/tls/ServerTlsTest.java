@@ -9,6 +9,7 @@ import io.grapevine.testkit.TestCertificate;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContext;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
@@ -254,6 +256,46 @@ class ServerTlsTest {
         tls.reload(early.certificate.getNotBefore().toInstant());
         assertThat(tls.context()).isNotSameAs(before);
         assertThat(tls.refusal()).isEmpty();
+    }
+
+    @Test
+    void keepsItsCertificateIfClientsCouldNotUseTheNewKey() throws Exception {
+        ServerTls tls = load(LEAF.pem(), LEAF.key());
+        var before = tls.context();
+        TestCertificate rare = ROOT.issue("rare", "Ed448", Duration.ofDays(9));
+        replace(tls, rare.pem(), rare.key());
+        assertThat(tls.refusal()).get().asString().contains("http.tls.key", "Ed448", "allowed: ");
+        TestCertificate weak = ROOT.issue("weak", "RSA-512", Duration.ofDays(9));
+        replace(tls, weak.pem(), weak.key());
+        assertThat(tls.refusal()).get().asString().contains("http.tls.key", "trial handshake");
+        assertThat(tls.context()).isSameAs(before);
+    }
+
+    @Slow
+    @Test
+    void renewsEd448AndChangesToEveryOtherKey() throws Exception {
+        TestCertificate first = ROOT.issue("first", "Ed448", Duration.ofDays(9));
+        ServerTls tls = load(first.pem(), first.key());
+        for (String algorithm : List.of("Ed448", "EC", "RSA", "RSASSA-PSS", "Ed25519")) {
+            TestCertificate next = ROOT.issue("next", algorithm, Duration.ofDays(9));
+            replace(tls, next.pem(), next.key());
+            assertThat(tls.refusal()).as(algorithm).isEmpty();
+        }
+    }
+
+    /** The echo server ignores the alert, as a port does while it owes a response. */
+    @Test
+    void answersTheCloseNotifyOfTls12WhateverTheProtocolAboveDoes() throws Exception {
+        try (TlsPort port = new TlsPort(load(LEAF.pem() + MIDDLE.pem(), LEAF.key()), () -> {});
+                Socket tcp = port.connect(SocketFactory.getDefault())) {
+            SSLSocket tls = (SSLSocket) ROOT.client(null).getSocketFactory().createSocket(tcp, "localhost", 0, false);
+            tls.setEnabledProtocols(new String[] {"TLSv1.2"});
+            tls.startHandshake();
+            tls.shutdownOutput();
+
+            assertThat(tcp.isOutputShutdown()).isFalse();
+            assertThat(tcp.getInputStream().read()).as("the record type of an alert").isEqualTo(21);
+        }
     }
 
     @Test
