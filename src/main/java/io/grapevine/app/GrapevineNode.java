@@ -293,6 +293,7 @@ public final class GrapevineNode {
         }
         stopping = true;
         long beganNanos = System.nanoTime();
+        core.keys().router().staleChanges().onStopping();
         driver.run(Node::drain);
         Future<Void> onGossipLoop = ((ContextInternal) gossip.context()).succeededFuture();
         return parts.inTurn(onGossipLoop, NodePart::handOver)
@@ -327,6 +328,7 @@ public final class GrapevineNode {
             return Future.succeededFuture();
         }
         stopping = true;
+        core.keys().router().staleChanges().onStopping();
         return ports.close()
                 .eventually(this::endRosterSaver)
                 .eventually(() -> snapshots == null ? Future.succeededFuture() : snapshots.close())

@@ -1,6 +1,10 @@
 package io.grapevine.cache;
 
 import io.grapevine.node.Staleness;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -22,6 +26,8 @@ public final class StaleChanges {
     private static final long MAX_WAIT_SECONDS = 12;
 
     private final ByteKeyCache cache;
+    private final Set<Runnable> waits = Collections.synchronizedSet(new LinkedHashSet<>());
+    private volatile boolean isStopping;
 
     StaleChanges(ByteKeyCache cache) {
         this.cache = cache;
@@ -39,12 +45,31 @@ public final class StaleChanges {
 
     /** Runs an action, on any thread, when the node has caught up, or {@link #isFarBehind}. */
     public void whenCaughtUp(Runnable action) {
-        cache.driver.whenCaughtUp(action);
+        Runnable once = new Runnable() {
+            @Override
+            public void run() {
+                if (waits.remove(this)) {
+                    action.run();
+                }
+            }
+        };
+        waits.add(once);
+        if (isStopping) {
+            once.run();
+        } else {
+            cache.driver.whenCaughtUp(once);
+        }
+    }
+
+    /** Ends all waits for a catch-up, so that their clients get an answer before the node closes its ports. */
+    public void onStopping() {
+        isStopping = true;
+        List.copyOf(waits).forEach(Runnable::run);
     }
 
     /** Whether a write that would create an {@linkplain #isUnknown unknown} key is refused, instead of waiting. */
     public boolean isFarBehind() {
-        return cache.driver.staleness().isFarBehind();
+        return isStopping || cache.driver.staleness().isFarBehind();
     }
 
     /** Whether a key is missing here, but may be about to arrive. */
