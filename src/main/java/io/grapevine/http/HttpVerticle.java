@@ -5,6 +5,7 @@ import io.grapevine.http.exchange.Http2Streams;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.HttpService;
 import io.grapevine.http.exchange.HttpSettings;
+import io.grapevine.http.exchange.RequestQuota;
 import io.grapevine.http.fast.FastPath;
 import io.grapevine.http.fast.FastPathLoop;
 import io.grapevine.http.guard.ClientCertificate;
@@ -113,6 +114,7 @@ final class HttpVerticle extends VerticleBase {
                 .setMaxConcurrentStreams(HttpSettings.MAX_HTTP2_STREAMS)
                 .setMaxHeaderListSize(HttpSettings.MAX_HEADER_BYTES)
                 .setPushEnabled(false));
+        options.setHttp2ConnectionWindowSize(RequestQuota.CONNECTION_WINDOW_BYTES);
         options.setHttp2ClearTextEnabled(true);
         options.setCompressionSupported(false);
         options.setDecompressionSupported(false);

@@ -8,6 +8,7 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.fast.FastPathEntries;
 import io.grapevine.net.tls.ServerTls;
 import io.grapevine.net.tls.TlsFiles;
+import io.grapevine.testkit.Http2Client;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Slow;
 import io.grapevine.testkit.TestCertificate;
@@ -21,6 +22,7 @@ import io.vertx.ext.web.client.WebClient;
 import io.vertx.ext.web.client.WebClientOptions;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,6 +142,30 @@ class TlsTest {
                 socket.shutdownOutput();
                 assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                         .endsWith("{\"status\":\"live\"}");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    void answersCloseNotify(String protocol) throws Exception {
+        ServedNode node = start(new HttpSettings("127.0.0.1", 0, 0).withIdleTimeout(9 * Patience.MILLIS), false, false);
+        for (String use : List.of("none", "HTTP/1.1", "HTTP/2")) {
+            // The TCP connection stays open, so the node sees only the alert.
+            try (Socket tcp = new Socket("127.0.0.1", node.port())) {
+                tcp.setSoTimeout(Patience.MILLIS);
+                SSLSocket tls = (SSLSocket) CLIENT.getSocketFactory().createSocket(tcp, "localhost", 0, false);
+                tls.setEnabledProtocols(new String[] {protocol});
+                tls.startHandshake();
+                if (use.equals("HTTP/2")) {
+                    Http2Client client = new Http2Client(tls);
+                    client.finish(client.request("GET /health/live", false));
+                } else if (use.equals("HTTP/1.1")) {
+                    new RawClient(tls).request("GET", "/health/live").response();
+                }
+                tls.shutdownOutput();
+
+                assertThat(tcp.getInputStream().readAllBytes()).as(use).isNotEmpty();
             }
         }
     }

@@ -20,7 +20,7 @@ public final class RespClient implements AutoCloseable {
     final Socket socket;
     private final InputStream in;
 
-    RespClient(int port) throws IOException {
+    public RespClient(int port) throws IOException {
         this(new Socket("127.0.0.1", port));
     }
 
@@ -48,12 +48,12 @@ public final class RespClient implements AutoCloseable {
     }
 
     /** Sends a command, and returns its reply. */
-    String ask(String... arguments) throws IOException {
+    public String ask(String... arguments) throws IOException {
         return send(command(List.of(arguments))).reply();
     }
 
     /** Splits a line at its spaces, and sends it as a command. */
-    String run(String line) throws IOException {
+    public String run(String line) throws IOException {
         return ask(line.split(" "));
     }
 

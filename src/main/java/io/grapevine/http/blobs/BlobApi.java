@@ -14,6 +14,7 @@ import io.grapevine.config.Durations;
 import io.grapevine.http.entries.NativeApi;
 import io.grapevine.http.exchange.BodyReader;
 import io.grapevine.http.exchange.ConsistencyHeaders;
+import io.grapevine.http.exchange.Http2Streams;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Problem;
@@ -122,6 +123,7 @@ final class BlobApi {
         long declared = BodyReader.declaredBytes(headers.get(HttpHeaders.CONTENT_LENGTH));
         // The body waits until the holders are ready for it.
         exchange.pauseRequest();
+        Http2Streams.openWindow(exchange);
         service.upload(key, options, declared).onComplete(begun -> {
             if (begun.failed()) {
                 refuse(exchange, begun.cause());

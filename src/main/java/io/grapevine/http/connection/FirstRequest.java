@@ -1,5 +1,6 @@
 package io.grapevine.http.connection;
 
+import io.grapevine.http.exchange.Http2Gate;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.fast.RequestDecoder;
 import io.grapevine.http.syntax.RequestHead;
@@ -9,6 +10,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.vertx.core.http.Http1ServerConfig;
 import io.vertx.core.http.impl.http2.codec.Http1xUpgradeToH2CHandler;
@@ -26,6 +28,7 @@ final class FirstRequest extends ChannelInboundHandlerAdapter {
     private final OpenConnections connections;
     private final Http1ServerConfig config;
     private int decidingCount;
+    private boolean isHttp2 = true;
 
     /** @param config that of the server's decoders */
     FirstRequest(OpenConnections connections, Http1ServerConfig config) {
@@ -52,7 +55,9 @@ final class FirstRequest extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
         int deciding = Math.min(DECIDING_BYTES - decidingCount, bytes.readableBytes());
-        decidingCount += deciding;
+        for (int i = 0; i < deciding; i++) {
+            isHttp2 &= bytes.getByte(bytes.readerIndex() + i) == "PRI".charAt(decidingCount++);
+        }
         context.fireChannelRead(bytes.readRetainedSlice(deciding));
         if (decidingCount == DECIDING_BYTES) {
             ChannelPipeline pipeline = context.pipeline();
@@ -61,10 +66,21 @@ final class FirstRequest extends ChannelInboundHandlerAdapter {
             if (upgrade != null) {
                 pipeline.addBefore(upgrade.name(), null, new Offer());
             }
+            if (isHttp2) {
+                pipeline.addAfter(context.name(), null, new Http2Gate(DECIDING_BYTES));
+            }
             context.fireChannelRead(bytes);
             pipeline.remove(this);
         } else {
             bytes.release();
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        context.fireUserEventTriggered(event);
+        if (event == SslCloseCompletionEvent.SUCCESS) {
+            context.close();
         }
     }
 

@@ -10,11 +10,11 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpVersion;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the request bodies of one event loop, and refuses those that are too long or too slow.
@@ -22,8 +22,9 @@ import java.util.function.Consumer;
  * <p>A declared length is checked before the first byte is read, an undeclared one while the body arrives. {@link TransferRate} defines
  * what is too slow. A slow body delays only its own connection.
  *
- * <p>The rest of a long body is read when the {@link BufferBudget} has room for it. With HTTP/2 it is refused instead, because a stream that is not read
- * blocks the other streams of its connection, which may hold the memory that it waits for.
+ * <p>The rest of a long body is read when the {@link BufferBudget} has room for it. Until then, HTTP/1 pauses the
+ * socket. HTTP/2 withholds the window of the stream, because other streams of its connection may hold the memory that
+ * it waits for.
  */
 public final class BodyReader {
 
@@ -146,6 +147,8 @@ public final class BodyReader {
     private final class Body {
 
         private final HttpExchange exchange;
+        /** Null for HTTP/1. */
+        private final @Nullable Http2Streams streams;
         private final int maxBytes;
         private final String tooLong;
         private final Consumer<byte[]> whole;
@@ -165,6 +168,7 @@ public final class BodyReader {
         /** @param declaredBytes negative if the client declared no length */
         Body(HttpExchange exchange, int maxBytes, String tooLong, Consumer<byte[]> whole, int declaredBytes) {
             this.exchange = exchange;
+            this.streams = Http2Streams.of(exchange.channel());
             this.maxBytes = maxBytes;
             this.tooLong = tooLong;
             this.whole = whole;
@@ -190,6 +194,14 @@ public final class BodyReader {
             pieces.add(chunk, Math.max(0, expectedBytes - after));
             if (after >= grantedBytes && after < expectedBytes) {
                 requestMemory();
+            } else {
+                limitWindow();
+            }
+            int earlyBytes = Math.min(chunk.length(), after - grantedBytes);
+            boolean fits = streams == null || earlyBytes <= 0 || exchange.memory().countEarlyBytes(earlyBytes);
+            if (!fits && after < expectedBytes) {
+                end();
+                refuseForMemory(0);
             }
         }
 
@@ -197,17 +209,33 @@ public final class BodyReader {
             if (over) {
                 return;
             }
+            if (streams != null && streams.isQueued()) {
+                // This body was read out of turn. At the end of the line, those of all connections would pile up.
+                exchange.memory().prioritize();
+            }
             int wantedBytes = isDeclared ? expectedBytes : (int) Math.min(expectedBytes, 2L * pieces.length());
-            if (exchange.memory().requestBody(pieces.length(), (long) COPIES * wantedBytes, this::requestMemory)) {
+            // With HTTP/2, what has arrived beyond the grant counts in the RequestQuota.
+            int heldBytes = streams == null ? pieces.length() : Math.min(pieces.length(), grantedBytes);
+            if (exchange.memory().requestBody(heldBytes, (long) COPIES * wantedBytes, this::requestMemory)) {
                 grantedBytes = wantedBytes;
                 grantReads(wantedBytes - pieces.length());
                 endWait();
-            } else if (exchange.request().version() == HttpVersion.HTTP_2) {
-                end();
-                refuseForMemory(0);
             } else {
                 waiting = true;
-                ReadPause.begin(exchange.channel());
+                if (streams == null) {
+                    ReadPause.begin(exchange.channel());
+                }
+            }
+            limitWindow();
+        }
+
+        private void limitWindow() {
+            if (streams != null && !over) {
+                // Some clients need an open window even for the empty frame that ends a body.
+                int roomBytes = Math.max(grantedBytes, pieces.length()) >= expectedBytes
+                        ? Integer.MAX_VALUE
+                        : Math.max(0, grantedBytes - pieces.length());
+                streams.limitBody(exchange.streamId(), roomBytes, !waiting && exchange.memory().hasLease());
             }
         }
 
@@ -223,7 +251,9 @@ public final class BodyReader {
                 long waitedNanos = System.nanoTime() - lastNanos;
                 startNanos += waitedNanos;
                 lastNanos += waitedNanos;
-                ReadPause.end(exchange.channel());
+                if (streams == null) {
+                    ReadPause.end(exchange.channel());
+                }
             }
         }
 
@@ -272,6 +302,7 @@ public final class BodyReader {
             over = true;
             receiving.remove(this);
             grantReads(0);
+            Http2Streams.openWindow(exchange);
             endWait();
         }
     }

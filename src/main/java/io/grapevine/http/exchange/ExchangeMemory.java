@@ -216,6 +216,18 @@ public final class ExchangeMemory {
         return granted;
     }
 
+    void prioritize() {
+        lease().prioritize();
+    }
+
+    /** Counts a part of an HTTP/2 body that has arrived without a lease. Returns false if it does not fit. */
+    boolean countEarlyBytes(int bytes) {
+        boolean fits = admission == RequestQuota.Admission.ADMIT
+                && RequestQuota.of(exchange.channel()).tryGrow(bytes);
+        quotaBytes += fits ? bytes : 0;
+        return fits;
+    }
+
     /** From here on, the request only holds its response. Returns false if that has to be dropped. */
     boolean admitResponse(long bytes) {
         // Operators need the metrics most while the buffers are full.

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * <p>This memory has a limit apart from the leases of the {@link BufferBudget}, so that small requests do not fail
  * because of large ones. A request that does not fit is refused at once, because a waiting one would take as much.
+ * Long before that, the {@link Http2Throttle} makes clients hold their requests back.
  */
 public final class RequestQuota {
 
@@ -30,14 +31,17 @@ public final class RequestQuota {
     }
 
     public static final long MAX_BYTES =
-            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 10);
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
+
+    /** The flow-control window of an HTTP/2 connection, which bounds the bodies of a burst. */
+    public static final int CONNECTION_WINDOW_BYTES = (int) (MAX_BYTES / 16);
 
     /** What a connection may always hold: one request with usual headers. The limit of connections covers it. */
     static final int FREE_BYTES = 12 << 10;
-    /** The last quarter of the quota is reserved for connections that hold no more than this. */
+    /** The last eighth of the quota is reserved for connections that hold no more than this. */
     private static final int SMALL_SHARE_BYTES = 256 << 10;
 
-    private static final long MAX_REFUSED_BYTES = MAX_BYTES / 2;
+    private static final long MAX_REFUSED_BYTES = MAX_BYTES / 4;
     /** The objects that Netty, Vert.x and this package have for a request, and for each of its headers. */
     private static final int REQUEST_BYTES = 2_560;
 
@@ -50,6 +54,8 @@ public final class RequestQuota {
 
     private long admittedBytes;
     private long refusedBytes;
+    /** A moving average. */
+    private int requestBytes = FREE_BYTES;
 
     private RequestQuota() {}
 
@@ -65,6 +71,30 @@ public final class RequestQuota {
     /** What all connections of this process hold beyond their free bytes. */
     public static long usedBytes() {
         return ADMITTED_BYTES.get() + REFUSED_BYTES.get();
+    }
+
+    static long admittedBytes() {
+        return ADMITTED_BYTES.get();
+    }
+
+    /** Whether HTTP/2 connections should be throttled. */
+    static boolean isTight() {
+        return ADMITTED_BYTES.get() > MAX_BYTES / 8 * 3;
+    }
+
+    /** This level is above that of {@link #isTight}, because paused connections may hold everything up to there. */
+    static boolean hasRoomForBurst() {
+        return ADMITTED_BYTES.get() <= MAX_BYTES / 16 * 7;
+    }
+
+    /** Whether a connection may be read out of turn, to complete an upload that has a lease. */
+    static boolean hasRoomForUploads() {
+        return ADMITTED_BYTES.get() <= MAX_BYTES / 16 * 9;
+    }
+
+    /** How many requests this connection may have open, if so many connections share a quarter of the quota. */
+    long fairRequestCount(int connectionCount) {
+        return Math.max(1, (FREE_BYTES + MAX_BYTES / 4 / connectionCount) / requestBytes);
     }
 
     /** How many requests have not been admitted so far. */
@@ -90,6 +120,7 @@ public final class RequestQuota {
 
     /** Counts a new request until {@link #release}, whatever becomes of it. */
     Admission acquire(int bytes) {
+        requestBytes += (bytes - requestBytes) / 4;
         Admission admission = decide(bytes);
         if (admission != Admission.ADMIT) {
             DENIED_COUNT.incrementAndGet();
@@ -98,13 +129,25 @@ public final class RequestQuota {
         return admission;
     }
 
+    /** Counts received bytes as admitted until {@link #release}, if they fit. */
+    boolean tryGrow(int bytes) {
+        boolean fits = decide(bytes) == Admission.ADMIT;
+        if (fits) {
+            add(Admission.ADMIT, bytes);
+        }
+        return fits;
+    }
+
     void release(Admission admission, int bytes) {
         add(admission, -bytes);
+        if (!BurstQueue.OF_PROCESS.isEmpty()) {
+            BurstQueue.OF_PROCESS.advance();
+        }
     }
 
     private Admission decide(int bytes) {
         long shareBytes = admittedBytes + bytes;
-        long maxBytes = shareBytes <= SMALL_SHARE_BYTES ? MAX_BYTES : MAX_BYTES / 4 * 3;
+        long maxBytes = shareBytes <= SMALL_SHARE_BYTES ? MAX_BYTES : MAX_BYTES / 8 * 7;
         if (shareBytes <= FREE_BYTES || ADMITTED_BYTES.get() + bytes <= maxBytes) {
             return Admission.ADMIT;
         }

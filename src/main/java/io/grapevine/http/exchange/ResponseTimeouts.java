@@ -56,7 +56,7 @@ final class ResponseTimeouts {
         long stepNanos = Math.min(nanos - checkedNanos, MAX_STEP_NANOS);
         checkedNanos = nanos;
         isBudgetShort = budget.waitingCount() > 0 || deniedLeaseCount != budget.deniedCount();
-        isQuotaShort = deniedRequestCount != RequestQuota.deniedCount();
+        isQuotaShort = deniedRequestCount != RequestQuota.deniedCount() || !RequestQuota.hasRoomForBurst();
         deniedLeaseCount = budget.deniedCount();
         deniedRequestCount = RequestQuota.deniedCount();
 

@@ -257,6 +257,13 @@ public final class BufferBudget {
             }
         }
 
+        /** If it has to wait, it goes ahead of ordinary leases. Does nothing if it already has a place. */
+        public void prioritize() {
+            synchronized (BufferBudget.this) {
+                ticket = ticket == 0 ? Long.MIN_VALUE + ++lastTicket : ticket;
+            }
+        }
+
         /** Grows to at least this size if that is possible at once. Otherwise it stays as it is. */
         public boolean tryGrow(long neededBytes) {
             if (isExempt || neededBytes <= FREE_BYTES) {

@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.util.UncheckedBooleanSupplier;
+import java.util.function.BooleanSupplier;
 
 /**
  * Sizes the reads from one client's socket. They adapt to what the client sends, up to 64 KiB. While the {@link BufferBudget} is tight they are small,
@@ -16,6 +17,7 @@ public final class ReadSize extends AdaptiveRecvByteBufAllocator {
 
     private final BufferBudget budget = BufferBudget.ofProcess();
     private long grantedBytes;
+    private BooleanSupplier mayPause = () -> false;
 
     /**
      * Netty's own minimum is 64 bytes. After some short requests, a longer one would then take several reads, and the
@@ -47,6 +49,13 @@ public final class ReadSize extends AdaptiveRecvByteBufAllocator {
         }
     }
 
+    /** Also keeps the reads small while the connection may be paused for another reason than the budget. */
+    public static void keepSmallWhile(Channel channel, BooleanSupplier mayPause) {
+        if (channel.config().getRecvByteBufAllocator() instanceof ReadSize reads) {
+            reads.mayPause = mayPause;
+        }
+    }
+
     @Override
     public ExtendedHandle newHandle() {
         return new LimitedHandle((ExtendedHandle) super.newHandle());
@@ -63,7 +72,9 @@ public final class ReadSize extends AdaptiveRecvByteBufAllocator {
 
         @Override
         public int guess() {
-            return budget.isTight() ? (int) Math.min(adaptive.guess(), Math.max(SMALL_BYTES, grantedBytes)) : adaptive.guess();
+            return budget.isTight() || mayPause.getAsBoolean()
+                    ? (int) Math.min(adaptive.guess(), Math.max(SMALL_BYTES, grantedBytes))
+                    : adaptive.guess();
         }
 
         @Override
