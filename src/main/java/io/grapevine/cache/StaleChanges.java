@@ -67,6 +67,10 @@ public final class StaleChanges {
         List.copyOf(waits).forEach(Runnable::run);
     }
 
+    public boolean isStopping() {
+        return isStopping;
+    }
+
     /** Whether a write that would create an {@linkplain #isUnknown unknown} key is refused, instead of waiting. */
     public boolean isFarBehind() {
         return isStopping || cache.driver.staleness().isFarBehind();

@@ -3,6 +3,8 @@ package io.grapevine.redis;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.node.Staleness;
 import io.grapevine.testkit.Cluster;
 import io.grapevine.testkit.DistantNodes;
 import io.grapevine.testkit.Http2Client;
@@ -35,10 +37,24 @@ final class StopWhileCatchingUpTest {
             }
             cluster.awaitReady();
             Patience.soon().until(() -> cluster.clients().stream().noneMatch(client -> isStale(client)));
-            // The value needs a TCP connection, so the first node knows that it is behind, and stays so.
+            cluster.client(0).put("known", "1");
+            // The first node misses a value that needs TCP, and then gets only its datagrams back.
+            network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
+            Patience.soon()
+                    .until(() -> cluster.client(0).aliveCount() == 1
+                            && cluster.client(1).aliveCount() == 2);
+            Patience.soon()
+                    .until(() -> cluster.client(1)
+                                    .must("PUT", "/v1/entries/quota", new byte[300_000])
+                                    .header("Grapevine-Stale")
+                            == null);
             network.cut((from, to) -> false, node -> true);
-            cluster.client(1).put("quota", "1".repeat(300_000));
-            Patience.soon().until(() -> isStale(cluster.client(0)));
+            NodeDriver driver = cluster.node(0).driver();
+            Patience.soon()
+                    .until(() -> isStale(cluster.client(0))
+                            && cluster.client(0).aliveCount() == 3
+                            && !driver.staleness().isSettling(driver.nanos())
+                            && driver.staleness().at(driver.nanos()) == Staleness.CATCHING_UP);
 
             int port = cluster.node(0).http().port();
             try (Socket http1 = new Socket("127.0.0.1", port);
@@ -48,16 +64,16 @@ final class StopWhileCatchingUpTest {
                 String create = "PUT /v1/entries/quota HTTP/1.1\r\nHost: localhost\r\nIf-None-Match: *\r\n";
                 http1.getOutputStream().write((create + "Content-Length: 0\r\n\r\n").getBytes(US_ASCII));
                 redis.run("PING");
-                redis.send("DECR quota\r\n");
-                Http2Client.Stream addition = http2.request("POST /v1/counters/quota", false);
-                http2.accept(addition, 1 << 20);
+                redis.send("DECR quota\r\nAPPEND known 0\r\n");
+                Http2Client.Stream put = http2.request("PUT /v1/entries/quota", false, "if-none-match", "*");
+                http2.accept(put, 1 << 20);
                 http2.ping();
 
                 Future<Void> stopped = cluster.node(0).stop();
 
-                http2.readUntil(() -> addition.isComplete);
-                assertThat(addition.status).isEqualTo(503);
-                assertThat(redis.reply()).startsWith("-TRYAGAIN");
+                http2.readUntil(() -> put.isComplete);
+                assertThat(put.status).isEqualTo(503);
+                assertThat(List.of(redis.reply(), redis.reply())).allMatch(reply -> reply.startsWith("-TRYAGAIN"));
                 assertThat(new String(http1.getInputStream().readAllBytes(), US_ASCII))
                         .startsWith("HTTP/1.1 503")
                         .contains("nothing was changed");

@@ -71,7 +71,7 @@ final class StaleCommands {
         }
         if (!changes.isFarBehind()) {
             return mayUndoWrite || usesUnknownKey;
-        } else if (usesUnknownKey) {
+        } else if (usesUnknownKey || mayUndoWrite && changes.isStopping()) {
             if (transaction != null) {
                 client.endTransaction();
             }
