@@ -89,7 +89,8 @@ terminationGracePeriodSeconds: 45
 # A volume for each pod, for snapshots and the log of strong keys. Kubernetes cannot add volumes to an existing StatefulSet.
 disk:
   enabled: false
-  # At least as large as the memory. Helm cannot resize existing volumes, so an upgrade prints the commands that do.
+  # At least as large as the memory. Twice the memory gives a pod its full capacity (docs/PERSISTENCE.md).
+  # Helm cannot resize existing volumes, so an upgrade prints the commands that do.
   size: 1Gi
   # Default: the cluster's default storage class.
   storageClass: ""

@@ -7,6 +7,14 @@
 #       kubectl delete pod $pod
 #       until kubectl wait pod $pod --for=condition=Ready --timeout=5m; do sleep 1; done
 #   done
+# To enlarge existing volumes, which needs allowVolumeExpansion in their storage class, set the size in your overlay
+# ("Volumes" in docs/KUBERNETES.md). A pod computes its capacity when it starts:
+#   for pod in grapevine-0 grapevine-1 grapevine-2; do
+#       kubectl patch pvc disk-$pod -p '{"spec": {"resources": {"requests": {"storage": "2Gi"}}}}'
+#   done
+#   kubectl delete statefulset grapevine --cascade=orphan
+#   kubectl apply -k my-cluster
+#   kubectl rollout restart statefulset/grapevine
 # Volumes outlive their pods. To delete all of them: kubectl delete pvc -l app.kubernetes.io/name=grapevine
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
@@ -37,8 +45,8 @@ patches:
             volumeMode: Filesystem
             resources:
               requests:
-                # Holds three snapshots of up to 1.25 times cache.maxBytes, and the Raft log. See "Disk space" in
-                # docs/PERSISTENCE.md.
+                # The minimum for a pod of 1 GiB, whose full capacity needs 2Gi ("Disk space" in docs/PERSISTENCE.md).
+                # Kubernetes rejects a new size for an existing StatefulSet, so this default has to stay.
                 storage: 1Gi
           status:
             phase: Pending
