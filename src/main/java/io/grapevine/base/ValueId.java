@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  *     For the tombstone of a removed value, this includes the value itself
  * @param expiredTtls the ids of the TTLs that had run out when this value began, in ascending order
  * @param firstCreated when the oldest part of the value was really created; the first beginning unless it is backdated
- * @param created the same for the newest part
+ * @param created the same for the newest part. A conditional put at a stale node has that of the value that it found
  */
 public record ValueId(
         List<Long> beginnings,
@@ -57,6 +57,21 @@ public record ValueId(
 
     public long firstBegan() {
         return beginnings.get(0);
+    }
+
+    /** Whether the value ranks before its creation. */
+    public boolean isBackdated() {
+        return created > began();
+    }
+
+    /** A removal before this timestamp does not concern the value. */
+    public long existsSince() {
+        return Math.max(created, began());
+    }
+
+    /** Whether conditional puts at a stale node have made this value out of the other one. */
+    public boolean isEditOf(ValueId other) {
+        return isExclusive && created == other.created && began() > other.began();
     }
 
     /** Whether both versions descend from one beginning, and so share a TTL. */

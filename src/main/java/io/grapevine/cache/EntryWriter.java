@@ -13,6 +13,7 @@ import io.grapevine.types.TypedValue;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Writes to one key at a time, if the precondition of the client holds. Used only under the node's lock, after the owner of the key is validated. */
@@ -48,10 +49,8 @@ final class EntryWriter {
     }
 
     /** Whether a put must not replace a value that this node has missed. */
-    boolean mustBackdate(Node node, Now now, @Nullable Entry old, WriteOptions options) {
-        Precondition condition = options.precondition();
-        boolean isDerived = old == null ? condition != Precondition.NONE : condition == StaleChanges.DERIVED;
-        return isDerived && node.writes().mustBackdate(now);
+    boolean mustBackdate(Node node, Now now, WriteOptions options) {
+        return options.precondition() != Precondition.NONE && node.writes().mustBackdate(now);
     }
 
     /** Puts a value whose precondition holds. */
@@ -63,8 +62,9 @@ final class EntryWriter {
         boolean keepsTtl = options.ttlNanos() == WriteOptions.KEEP_TTL
                 && !map.isStrong(key) && !node.staging().isOpen();
         long leftNanos = keepsTtl ? OrMap.keptTtl(ttlNanos) : ttlNanos;
-        if (mustBackdate(node, now, old, options) && !map.isStrong(key)) {
-            return node.writes().putBackdated(now, key, options.contentType(), value, leftNanos);
+        if (mustBackdate(node, now, options) && !map.isStrong(key)) {
+            boolean hasFoundValue = entries.shown(old, now.nanos()) != null;
+            return node.writes().putBackdated(now, key, options.contentType(), value, leftNanos, hasFoundValue);
         }
         return node.writes().put(now, key, options.contentType(), value, leftNanos).entry();
     }
@@ -94,7 +94,10 @@ final class EntryWriter {
         }
         WriteResult written;
         try {
-            written = values.change(address, DocumentValue.EMPTY, options.ttlNanos(), patch::apply);
+            Supplier<@Nullable WriteResult> change =
+                    () -> values.change(address, DocumentValue.EMPTY, options.ttlNanos(), patch::apply);
+            boolean isConditional = options.precondition() != Precondition.NONE;
+            written = isConditional ? node.typedWrites().conditionally(now, change) : change.get();
         } catch (WrongTypeException | RefusedWriteException e) {
             throw PatchException.conflict(String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
@@ -177,6 +180,9 @@ final class EntryWriter {
         }
         if (!precondition.allows(shown)) {
             return refused(node, now, key, shown);
+        }
+        if (isMerged && precondition != Precondition.NONE) {
+            node.writes().onValueRemoved(now, key);
         }
         if (isMerged && shown.type() != null && shown.isReadable()) {
             WriteResult cleared = values.clear(node, now, key, shown);

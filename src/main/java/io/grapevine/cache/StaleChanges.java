@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Lets a node catch up before it makes a write that depends on the current value. Most writes wait only a moment. One
@@ -18,9 +19,6 @@ public final class StaleChanges {
 
     public static final String REFUSAL = "this node is catching up with the other members, and cannot tell yet whether"
             + " the key exists; nothing was changed; retry soon, or ask another node";
-
-    /** Always holds. It marks the put of a command that has edited the value, or has found the key missing. */
-    public static final Precondition DERIVED = shown -> true;
 
     /** Ends a wait if the node has stopped. */
     private static final long MAX_WAIT_SECONDS = 12;
@@ -85,6 +83,11 @@ public final class StaleChanges {
 
     public boolean isCatchingUp() {
         return cache.driver.staleness().at(cache.nanos()) == Staleness.CATCHING_UP;
+    }
+
+    /** As {@code TypedWrites.conditionally}. */
+    public <T> T conditionally(Supplier<T> change) {
+        return cache.driver.call((node, now) -> node.typedWrites().conditionally(now, change));
     }
 
     /**

@@ -36,10 +36,10 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
     }
 
     /** Creates the copy of a slot. */
-    static Entry stored(Object content, @Nullable StoredOrigin origin, long numberWithFlags, long timestamp, long touch, long deadlineNanos, long keyHash,
-            long contentHash) {
+    static Entry stored(Object content, @Nullable StoredOrigin origin, long numberWithFlags, long timestamp, long touch,
+            long creation, long deadlineNanos, long keyHash, long contentHash) {
         Entry entry = new Entry(content, origin, numberWithFlags, timestamp, deadlineNanos, keyHash, contentHash);
-        return touch == 0 ? entry : entry.touched(touch, deadlineNanos);
+        return touch == 0 ? entry : new TouchedEntry(entry, touch, creation, deadlineNanos);
     }
 
     /**
@@ -62,7 +62,12 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
 
     /** This entry as it is after a touch. */
     Entry touched(long touch, long deadline) {
-        return new TouchedEntry(this, touch, deadline);
+        return new TouchedEntry(this, touch, creation(), deadline);
+    }
+
+    /** This entry, which is not in the map yet, with a {@link #creation}. 0 changes nothing. */
+    Entry createdAt(long creation) {
+        return creation == 0 || touch() == 0 ? this : new TouchedEntry(this, touch(), creation, deadlineNanos());
     }
 
     /** Creates a local entry, which has no dot and is shown on this node only. */
@@ -89,9 +94,9 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
      * hybrid clock, which follows the fastest wall clock that the writer has heard of.
      */
     public long writtenMillis() {
-        // Only the TTL of a backdated put has its real time.
+        // The timestamp of a backdated put is not its real time.
         long written = HybridClock.isFirstTtl(touch()) && isPlainValue() ? Math.max(timestamp(), touch()) : timestamp();
-        return written >>> HybridClock.FRACTION_BITS;
+        return Math.max(written, creation()) >>> HybridClock.FRACTION_BITS;
     }
 
     /** Whether a touch has set the TTL, and not the write that began the value. */
@@ -130,12 +135,12 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
 
     /** The entry as it is sent to other nodes, with the ttl that remains at this time. */
     public VersionedEntry version(Now now) {
-        return VersionedEntry.of(dot(), timestamp(), touch(), leftNanos(now.nanos()), content());
+        return version(touch(), leftNanos(now.nanos()));
     }
 
     /** The entry as it is after a touch on another node. */
     public VersionedEntry version(long touch, long leftNanos) {
-        return VersionedEntry.of(dot(), timestamp(), touch, leftNanos, content());
+        return VersionedEntry.of(dot(), timestamp(), touch, leftNanos, content()).createdAt(creation());
     }
 
     /** As {@link #version(Now)}, for readers that know nothing of touches. */

@@ -168,7 +168,7 @@ final class EntryMerge {
             others.removeIf(other -> expirePredecessor(now, version, other));
         }
         Entry entry = renewed != null
-                ? renewed.touched(ttl.touch(), ttl.deadlineNanos())
+                ? renewed.touched(ttl.touch(), ttl.deadlineNanos()).createdAt(version.creation())
                 : toEntry(originState, version, ttl.touch(), ttl.deadlineNanos(), keyHash).markComplete(complete);
         RemovalCause cause = replacesRival ? RemovalCause.OVERWRITTEN : RemovalCause.OUTRANKED;
         entries.install(now, entry, cause, rival, wasExpired);
@@ -232,7 +232,8 @@ final class EntryMerge {
 
     private static Entry toEntry(OriginState of, VersionedEntry version, long touch, long deadlineNanos, long keyHash) {
         return Entry.shared(
-                of, version.dot().number(), version.timestamp(), touch, deadlineNanos, version.content(), keyHash);
+                of, version.dot().number(), version.timestamp(), touch, deadlineNanos, version.content(), keyHash)
+                .createdAt(version.creation());
     }
 
     /** Whether one of the dots is that of the entry. A stream would cost more than all the rest of most merges. */

@@ -24,6 +24,7 @@ public final class MapEviction {
     private final Siblings siblings;
     private final OwnWrites writes;
     private final AccessSampler served = new AccessSampler();
+    private long lowestShedRank = Long.MAX_VALUE;
 
     MapEviction(OrMap map, EntryStore entries, Siblings siblings, OwnWrites writes) {
         this.map = map;
@@ -116,10 +117,33 @@ public final class MapEviction {
         if (entry.isLocal()) {
             entries.dropLocal(entry);
         } else if (entry.isLive() && !entry.isStrong()) {
-            siblings.copiesBeside(entry).forEach(entries::markUnknown);
-            entries.markUnknown(entry);
+            siblings.copiesBeside(entry).forEach(this::shedVersion);
+            shedVersion(entry);
             map.counts().shed++;
         }
+    }
+
+    private void shedVersion(Entry entry) {
+        if (entry.kind().isOfClients()) {
+            lowestShedRank =
+                    Math.min(lowestShedRank, entries.values().idOf(entry).began());
+        }
+        entries.markUnknown(entry);
+    }
+
+    /** Whether a key may be missing only because its value was shed. */
+    boolean lacksShedValues() {
+        return lowestShedRank != Long.MAX_VALUE;
+    }
+
+    /** The lowest rank of the shed values that this node may still lack; {@code Long.MAX_VALUE} if there are none. */
+    public long lowestShedRank() {
+        return lowestShedRank;
+    }
+
+    /** This node has caught up since it last shed an entry. */
+    public void onShedValuesFetched() {
+        lowestShedRank = Long.MAX_VALUE;
     }
 
     /**

@@ -95,6 +95,12 @@ final class OwnWrites {
      */
     MapChange put(Now now, Key key, byte[] block, Object content, long ttlNanos, boolean complete, long rank,
             List<Entry> kept) {
+        return put(now, key, block, content, ttlNanos, complete, rank, 0, kept);
+    }
+
+    /** @param creation 0 unless it is a {@linkplain OrMap#putBackdated backdated put} */
+    MapChange put(Now now, Key key, byte[] block, Object content, long ttlNanos, boolean complete, long rank,
+            long creation, List<Entry> kept) {
         boolean keepsTtl = ttlNanos < 0;
         long leftNanos = keepsTtl ? ~ttlNanos : ttlNanos;
         requireTtl(leftNanos);
@@ -117,36 +123,21 @@ final class OwnWrites {
             touch = clock.firstTtl(rank == 0 ? clock.last() : rank);
         }
         long next = clock.tick(now);
-        Entry entry = write(now, rank == 0 ? next : rank, touch, key.hash(), content, deadlineNanos, complete, old);
-        return replace(now, key, entry, old, others, entry.kind() != EntryKind.TYPED);
-    }
-
-    /** Ends the other entries of a key that a new one replaces. */
-    private MapChange replace(
-            Now now, Key key, Entry entry, @Nullable Entry old, List<Entry> others, boolean endsExpired) {
+        if (creation != 0 && touch == 0) {
+            touch = clock.firstTtl(next);
+        }
+        long timestamp = rank == 0 ? next : rank;
+        Entry entry = issue(timestamp, touch, key.hash(), content, deadlineNanos, complete).createdAt(creation);
+        install(now, entry, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
-        if (endsExpired) {
+        if (kind != EntryKind.TYPED && (creation == 0 || followsExpired(now, key, rank))) {
             kills = entries.endExpired(now, key, kills);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
     }
 
-    /** See {@link OrMap#putBackdated}. */
-    MapChange putBackdated(Now now, Key key, byte[] block, long ttlNanos, long rank) {
-        boolean keepsTtl = ttlNanos < 0;
-        long leftNanos = keepsTtl ? ~ttlNanos : ttlNanos;
-        requireTtl(leftNanos);
-        Entry old = entries.unexpired(now, keys.find(key));
-        List<Entry> others = siblings.others(now, key);
-        long deadlineNanos = VersionedEntry.deadlineNanos(now, leftNanos);
-        long kept = keepsTtl ? siblings.keptTouch(clock, old, others, deadlineNanos, true) : 0;
-        clock.observe(rank);
-        long next = clock.tick(now);
-        long touch = kept != 0 ? kept : clock.firstTtl(next);
-        Entry entry = write(now, rank, touch, key.hash(), block, deadlineNanos, false, old);
-        boolean followsExpired =
-                entries.expiredValues(now, key).stream().allMatch(expired -> expired.ttl().timestamp() < rank);
-        return replace(now, key, entry, old, others, followsExpired);
+    private boolean followsExpired(Now now, Key key, long rank) {
+        return entries.expiredValues(now, key).stream().allMatch(expired -> expired.ttl().timestamp() < rank);
     }
 
     private static boolean showsNothing(@Nullable Entry old, List<Entry> others) {
@@ -167,8 +158,18 @@ final class OwnWrites {
 
     /** @param old the entry that it will replace; null if there is none */
     private Entry write(Now now, long timestamp, long touch, long keyHash, Object content, long deadlineNanos, boolean complete, @Nullable Entry old) {
+        return install(now, issue(timestamp, touch, keyHash, content, deadlineNanos, complete), old);
+    }
+
+    /** Creates an entry with the next dot. */
+    private Entry issue(
+            long timestamp, long touch, long keyHash, Object content, long deadlineNanos, boolean complete) {
         OriginState originState = own.issueNumber();
-        Entry entry = Entry.shared(originState, own.issued(), timestamp, touch, deadlineNanos, content, keyHash).markComplete(complete);
+        return Entry.shared(originState, own.issued(), timestamp, touch, deadlineNanos, content, keyHash)
+                .markComplete(complete);
+    }
+
+    private Entry install(Now now, Entry entry, @Nullable Entry old) {
         entries.install(now, entry, RemovalCause.OVERWRITTEN, old);
         counts.puts++;
         if (observer != null && entry.kind().isOfClients()) {

@@ -5,7 +5,6 @@ import io.grapevine.base.OpenAddressingIndex;
 import io.grapevine.base.Origin;
 import io.grapevine.base.SingleWriterCounter;
 import io.grapevine.store.EntrySlots;
-import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.ArrayList;
@@ -111,13 +110,14 @@ public final class RetainedVersions {
     // ---- for the map
 
     /** Whether an entry may have replaced a version and kept its TTL. A value that merges does so with every write, even if it is touched afterwards. */
-    static boolean mayHavePredecessor(EntryBlock entry, long timestamp, long touch) {
-        return entry.kind() == EntryKind.TYPED ? touch != 0 : Ttl.isInherited(timestamp, touch);
+    static boolean mayHavePredecessor(Version entry, long touch) {
+        boolean mayBeEdit = entry.kind() == EntryKind.TYPED || entry.creation() != 0;
+        return mayBeEdit ? touch != 0 : Ttl.isInherited(entry.timestamp(), touch);
     }
 
     /** Takes over an expired entry, or lets it lapse if no replica can need it. */
     void addOrLapse(Entry expired) {
-        if (!origins.lapsed().isEnabled() || !mayHavePredecessor(expired, expired.timestamp(), expired.touch())) {
+        if (!origins.lapsed().isEnabled() || !mayHavePredecessor(expired, expired.touch())) {
             lapse(expired);
             return;
         }

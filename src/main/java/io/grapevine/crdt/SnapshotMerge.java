@@ -88,16 +88,17 @@ public final class SnapshotMerge {
      * Merges another ttl of an entry that was loaded before, or the last touch of one that has expired.
      *
      * @param touch {@link Entry#touch}
+     * @param creation {@link Entry#creation}
      */
-    public void mergeTouch(Now now, Dot dot, long touch, long leftNanos) {
+    public void mergeTouch(Now now, Dot dot, long touch, long creation, long leftNanos) {
         Entry entry = map.dots().entry(dot);
         long left = leftNanos == VersionedEntry.FOREVER ? leftNanos : leftNanos - passedNanos(now);
         if (touch == SHARED_MARK) {
             map.lapsed().setShared(true);
         } else if (entry != null && left > 0) {
-            map.merge(now, entry.version(touch, left), List.of());
+            map.merge(now, entry.version(touch, left).createdAt(creation), List.of());
         } else if (left <= 0) {
-            onExpiredTouch(now, dot, touch);
+            onExpiredTouch(now, dot, touch, creation);
         }
     }
 
@@ -108,13 +109,14 @@ public final class SnapshotMerge {
             expired.put(version.dot(), version);
         }
         if (version.touch() != 0) {
-            onExpiredTouch(now, version.dot(), version.touch());
+            onExpiredTouch(now, version.dot(), version.touch(), version.creation());
         }
     }
 
-    private void onExpiredTouch(Now now, Dot dot, long touch) {
-        VersionedEntry version = expired.remove(dot);
-        if (version != null && RetainedVersions.mayHavePredecessor(version, version.timestamp(), touch)) {
+    private void onExpiredTouch(Now now, Dot dot, long touch, long creation) {
+        VersionedEntry saved = expired.remove(dot);
+        VersionedEntry version = saved == null ? null : saved.withTouch(touch, 0).createdAt(creation);
+        if (version != null && RetainedVersions.mayHavePredecessor(version, touch)) {
             // With a lower touch, so that a peer that still shows the entry corrects a wrong wall clock.
             map.restoreExpired(now, version.withTouch(touch - 1, 0));
         }

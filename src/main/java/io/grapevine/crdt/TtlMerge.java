@@ -84,10 +84,20 @@ final class TtlMerge {
                 : own;
     }
 
-    /** A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. */
     private static boolean takesTouch(ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
-        boolean isKept = id.isExclusive() && Ttl.isInherited(id.began(), own.touch()) && otherId.began() < id.began()
-                && !otherId.isBackdatedBefore(id);
-        return (isKept || id.isSameValue(otherId)) && theirs.overrides(own, id);
+        boolean sharesTtl = id.isSameValue(otherId) || id.isEditOf(otherId) || isKeptFrom(id, own, otherId);
+        return sharesTtl && theirs.overrides(own, id);
+    }
+
+    /** A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. */
+    private static boolean isKeptFrom(ValueId id, Ttl own, ValueId source) {
+        if (!id.isExclusive() || !Ttl.isInherited(id.began(), own.touch()) || source.began() >= id.began()) {
+            return false;
+        }
+        boolean isTooNew = source.isBackdatedBefore(id) || source.isBackdated() && source.firstCreated() > own.touch();
+        // A first TTL dates from the write that began its value, give or take the rounding of its id.
+        boolean isTooOld = HybridClock.isFirstTtl(own.touch())
+                && HybridClock.millis(own.touch()) > HybridClock.millis(source.existsSince()) + 1;
+        return !isTooNew && !isTooOld;
     }
 }

@@ -170,12 +170,12 @@ public final class TypedEntries {
     }
 
     /**
-     * The key of this run's version of a value. If an earlier value has expired here, the new one gets a key of its
-     * own. It then stands beside the earlier one on a replica that has renewed that, instead of replacing it.
+     * The key of this run's version of a value. If an earlier value has expired here or may have been shed, the new one
+     * gets a key of its own. It then stands beside the earlier one on a replica that has that, instead of replacing it.
      */
     Key versionKey(Now now, Key key) {
         Origin self = map.self();
-        if (!hasExpiredValue(now, key)) {
+        if (!hasExpiredValue(now, key) && !map.eviction().lacksShedValues()) {
             return key.ofCopy(self);
         }
         for (Entry copy : siblings.allOf(key)) {
@@ -224,7 +224,8 @@ public final class TypedEntries {
     public long lastExpiredWrite(Now now, Key key) {
         siblings.expireDue(now, key);
         return entries.expiredValues(now, key).stream()
-                .mapToLong(expired -> expired.ttl().timestamp())
+                .mapToLong(expired ->
+                        Math.max(expired.ttl().timestamp(), expired.id().created()))
                 .max()
                 .orElse(0);
     }

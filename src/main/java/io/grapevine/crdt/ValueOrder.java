@@ -38,7 +38,8 @@ public final class ValueOrder {
 
     public ValueId idOf(Version version) {
         if (version.kind() != EntryKind.TYPED) {
-            return ValueId.ofPut(version.timestamp(), version.origin());
+            ValueId id = ValueId.ofPut(version.timestamp(), version.origin());
+            return version.creation() == 0 ? id : id.createdAt(version.creation());
         }
         VersionContext context = version.context(reader);
         return context != null ? context.id() : ValueId.ofChange(version.timestamp(), 0, List.of());

@@ -12,6 +12,14 @@ public interface Version extends EntryBlock {
 
     long timestamp();
 
+    /** {@link Beginning#creation} of a backdated put; 0 for all other entries. A value that merges has it inside. */
+    long creation();
+
+    /** A removal of the key after this timestamp cancels the whole version. */
+    default long writtenAt() {
+        return Math.max(timestamp(), creation());
+    }
+
     /** What the reader finds in a version of a value that merges; null for any other. It is parsed only once. */
     @Nullable
     VersionContext context(CopyReader reader);

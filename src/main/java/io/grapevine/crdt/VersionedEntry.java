@@ -61,7 +61,14 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
      * @param touch {@link Entry#touch}
      */
     public static VersionedEntry of(Dot dot, long timestamp, long touch, long leftNanos, Object content) {
-        return touch == 0 ? new VersionedEntry(dot, timestamp, leftNanos, content) : new TouchedVersion(dot, timestamp, touch, leftNanos, content);
+        return touch == 0 ? new VersionedEntry(dot, timestamp, leftNanos, content)
+                : new TouchedVersion(dot, timestamp, touch, 0, leftNanos, content);
+    }
+
+    /** This entry with a {@link #creation}, which only an entry with a touch can have. 0 changes nothing. */
+    public VersionedEntry createdAt(long creation) {
+        return creation == 0 || touch() == 0 ? this
+                : new TouchedVersion(dot, timestamp, touch(), creation, leftNanos, content);
     }
 
     /**
@@ -76,12 +83,12 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
 
     /** This entry with another time left. */
     VersionedEntry withLeft(long otherLeftNanos) {
-        return of(dot, timestamp, touch(), otherLeftNanos, content);
+        return withTouch(touch(), otherLeftNanos);
     }
 
     /** This entry as it is after a touch. */
     public VersionedEntry withTouch(long otherTouch, long otherLeftNanos) {
-        return of(dot, timestamp, otherTouch, otherLeftNanos, content);
+        return of(dot, timestamp, otherTouch, otherLeftNanos, content).createdAt(creation());
     }
 
     /** This entry with a large value that was read from it. */
@@ -154,6 +161,11 @@ public sealed class VersionedEntry implements Version permits TouchedVersion {
 
     /** As {@link Entry#touch}. */
     public long touch() {
+        return 0;
+    }
+
+    @Override
+    public long creation() {
         return 0;
     }
 

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Merges the newest valid snapshot into a node's map, and loads its strong keys. It reads each file twice: first to check all
@@ -125,12 +126,16 @@ final class SnapshotLoader {
     }
 
     private void merge(SnapshotMerge restoration, Touches touches) {
-        for (List<TouchedEntry> slice : Lists.partition(touches.entries(), ENTRIES_PER_SLICE)) {
-            driver.run((node, now) -> slice.forEach(entry -> {
+        List<TouchedEntry> all = touches.entries();
+        for (int first = 0; first < all.size(); first += ENTRIES_PER_SLICE) {
+            IntStream slice = IntStream.range(first, Math.min(all.size(), first + ENTRIES_PER_SLICE));
+            driver.run((node, now) -> slice.forEach(index -> {
+                TouchedEntry entry = all.get(index);
                 if (entry.isRemoval()) {
                     node.retainedRemovals().merge(entry.removalId(), entry.removalStamp());
                 } else {
-                    restoration.mergeTouch(now, entry.dot(), entry.touch(), entry.leftNanos());
+                    long creation = index == 0 ? 0 : all.get(index - 1).creationOf(entry.dot());
+                    restoration.mergeTouch(now, entry.dot(), entry.touch(), creation, entry.leftNanos());
                 }
             }));
         }

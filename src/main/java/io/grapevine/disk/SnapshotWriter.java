@@ -135,7 +135,7 @@ final class SnapshotWriter {
             if (mark == Mark.STALE) {
                 out.write(Dead.STALE_MARK);
             }
-            writeTouches(out, beginning.now);
+            writeTouches(out, beginning.now, mark == Mark.NONE);
             writeExpiredTouches(out);
             writeSharedMark(out);
             if (mark == Mark.NONE) {
@@ -168,12 +168,15 @@ final class SnapshotWriter {
         return driver.call((node, now) -> everything.next(SLICE_BYTES));
     }
 
-    private void writeTouches(SnapshotFileWriter out, Now begun) throws IOException {
+    private void writeTouches(SnapshotFileWriter out, Now begun, boolean withCreations) throws IOException {
         DotScan scan = driver.call((node, now) -> node.map().scans().byDot());
         boolean more = true;
         while (more) {
             List<TouchedEntry> touched = new ArrayList<>();
             more = driver.call((node, now) -> scan.next(ENTRIES_PER_SLICE, entry -> {
+                if (withCreations && entry.creation() != 0) {
+                    touched.add(TouchedEntry.ofCreation(entry.dot(), entry.creation()));
+                }
                 if (entry.touch() != 0) {
                     touched.add(new TouchedEntry(entry.dot(), entry.touch(), entry.leftNanos(begun.nanos())));
                 }

@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.CacheFullException;
 import io.grapevine.base.LogUnavailableException;
 import io.grapevine.base.Now;
+import io.grapevine.crdt.Beginning;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
@@ -12,6 +13,7 @@ import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.store.block.PlainBlock;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -71,10 +73,11 @@ public final class ClientWrites {
     }
 
     /** Writes a value of a merged key that loses to the puts which this node has missed: {@link StaleBeginnings}. */
-    public Entry putBackdated(Now now, Key key, String contentType, byte[] value, long leftNanos) {
+    public Entry putBackdated(
+            Now now, Key key, String contentType, byte[] value, long leftNanos, boolean hasFoundValue) {
         checkPut(now, key, value);
-        long rank = beginnings.rankOfPut(now, key, ended.endedUntil(key.hash()));
-        return seams.target.replicate(now, map.putBackdated(now, key, contentType, value, leftNanos, rank));
+        Beginning beginning = beginnings.ofPut(now, key, hasFoundValue, false);
+        return seams.target.replicate(now, map.putBackdated(now, key, contentType, value, leftNanos, beginning));
     }
 
     /** Writes a packed entry, and returns it: {@link OrMap#put(Now, long, byte[], long)}. */
@@ -161,6 +164,13 @@ public final class ClientWrites {
         long timestamp = map.hlc().tick(now);
         replication.writes().onPrefixRemoved(database, prefix, timestamp);
         return timestamp;
+    }
+
+    /** The same for a conditional removal, which extends only to the edits of the value that it has found. */
+    public void onValueRemoved(Now now, Key key) {
+        checkAccepted(key);
+        List<Entry> found = seams.target.siblings(now, key);
+        seams.target.whenReleased(now, later -> found.forEach(ended::endEditsOf));
     }
 
     /** The same for a new ttl. */

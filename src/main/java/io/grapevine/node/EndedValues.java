@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>For each key, the record has the timestamp up to which its values have ended. Removing a collection ends only the
  * elements that its node knew, so the record also has the version vectors of removed values.
  *
+ * <p>A backdated value may rank below a value that had ended before it was created. So it counts from its creation, and
+ * its own end takes two more records: of its rank, and of its creation. They end only values that are below both.
+ *
  * <pre>
  * a version ends because               what has ended                         when that is recorded
  * a client has removed it              its value, or a collection's writes    always
@@ -46,6 +49,12 @@ public final class EndedValues {
 
     /** The same in the ids of shortened TTLs. */
     private static final long SHORTENED = -2;
+    /** The same in the ids of the two records for backdated values. */
+    private static final long BACKDATED_RANK = -3;
+
+    private static final long BACKDATED_CREATION = -4;
+    /** The same in the ids of values whose edits have ended with them. */
+    private static final long EDITS = -5;
 
     /** Past it, the oldest touch is forgotten, and a late change keeps the TTL that its node knew. */
     private static final int MAX_TOUCHES = 1_024;
@@ -123,20 +132,32 @@ public final class EndedValues {
 
     /** A version was removed, or a tombstone has become live, whose name says what it has ended. */
     void onRemoved(Entry entry) {
-        ValueId id = map.values().idOf(entry);
-        boolean endsValue = !entry.isEmptied() && !TypedCopies.typeOf(entry).isCollection();
-        remove(entry.keyHash(), endsValue ? id.began() : id.endedUntil(), id.firstCreated());
-        addWrites(entry);
+        onRemoved(entry.keyHash(), entry);
+    }
+
+    void onRemoved(long keyHash, Version version) {
+        ValueId id = map.values().idOf(version);
+        boolean endsValue = !version.isEmptied() && !TypedCopies.typeOf(version).isCollection();
+        endValues(Kind.VALUE, keyHash, id, endsValue ? id.began() : id.endedUntil());
+        addWrites(keyHash, version);
+    }
+
+    /** A client has removed this version. The edits that a stale node makes of it rank higher, but end too. */
+    void endEditsOf(Entry removed) {
+        if (!removed.isEmptied() && !TypedCopies.typeOf(removed).isCollection()) {
+            ValueId id = map.values().idOf(removed);
+            removals.putRequest(Kind.VALUE, ContentHash.of(removed.keyHash(), EDITS, id.created()), id.existsSince());
+        }
     }
 
     /** A client has removed the key at this timestamp, perhaps without knowing the value of this later version. */
     void onRemovedUnseen(VersionedEntry version, long timestamp) {
         ValueId id = map.values().idOf(version);
         long keyHash = map.keyHash(version);
-        if (id.isExclusive() && id.began() < timestamp) {
-            remove(keyHash, id.began(), id.began());
-        } else if (!id.isExclusive() && id.firstBegan() < timestamp) {
-            // Its beginning may be backdated, so only the writes tell what came before the removal.
+        if (id.isExclusive() && id.existsSince() < timestamp) {
+            endValues(Kind.VALUE, keyHash, id, id.began());
+        } else if (!id.isExclusive() && id.firstCreated() < timestamp) {
+            // Only the writes tell which of its parts came before the removal.
             TypedCopies.visitWriters(version, (since, run, last) -> {
                 if (since < timestamp) {
                     remove(ContentHash.of(keyHash, since, run), Math.min(last, timestamp - 1), since);
@@ -150,7 +171,17 @@ public final class EndedValues {
     }
 
     private void supersede(Entry entry, long until) {
-        removals.putValue(Kind.SUPERSEDED, entry.keyHash(), until, mayBeHeldByAbsent(entry));
+        endValues(Kind.SUPERSEDED, entry.keyHash(), map.values().idOf(entry), until);
+    }
+
+    /** Ends the values of a key up to a rank, unless they were created after the given one. */
+    private void endValues(Kind kind, long keyHash, ValueId last, long until) {
+        boolean isOld = last.firstCreated() <= lostTimestamp;
+        removals.putValue(kind, keyHash, until, isOld);
+        if (last.isBackdated() && until > 0) {
+            removals.putValue(kind, ContentHash.of(keyHash, BACKDATED_RANK, 0), until, isOld);
+            removals.putValue(kind, ContentHash.of(keyHash, BACKDATED_CREATION, 0), last.created(), isOld);
+        }
     }
 
     private boolean mayBeHeldByAbsent(Entry entry) {
@@ -173,8 +204,12 @@ public final class EndedValues {
 
     /** Notes that all writes of a version were removed. */
     void addWrites(Entry version) {
+        addWrites(version.keyHash(), version);
+    }
+
+    private void addWrites(long keyHash, Version version) {
         TypedCopies.visitWriters(
-                version, (since, run, last) -> remove(ContentHash.of(version.keyHash(), since, run), last, since));
+                version, (since, run, last) -> remove(ContentHash.of(keyHash, since, run), last, since));
     }
 
     /** Notes that a value may expire here before it does at the peers. */
@@ -252,7 +287,7 @@ public final class EndedValues {
         }
         long keyHash = map.keyHash(version);
         long until = endedUntil(keyHash);
-        return until > 0 && map.values().idOf(version).began() <= until
+        return until > 0 && isRecorded(keyHash, map.values().idOf(version), until)
                 || version.kind() == EntryKind.TYPED && hasRemovedWrites(keyHash, version, List.of());
     }
 
@@ -264,15 +299,38 @@ public final class EndedValues {
      */
     public boolean hasEnded(long keyHash, Version version, List<Entry> present) {
         ValueOrder values = map.values();
-        long began = values.idOf(version).began();
-        // A put must not end before its successor has arrived, or the key would be missing meanwhile.
-        long until = version.kind() == EntryKind.TYPED
+        ValueId id = values.idOf(version);
+        // An unconditional put must not end before its successor has arrived, or the key would be missing meanwhile.
+        long until = version.kind() == EntryKind.TYPED || version.creation() != 0
                 ? endedUntil(keyHash)
                 : Math.max(removals.get(Kind.VALUE, keyHash), removals.getSupersededHere(keyHash));
-        return began <= until
-                && present.stream()
-                        .noneMatch(entry -> !entry.isEmptied()
-                                && (values.idOf(entry).began() <= began || values.compare(version, entry) > 0));
+        return isRecorded(keyHash, id, until)
+                && present.stream().noneMatch(live -> continuesOrDisplaces(version, live));
+    }
+
+    private boolean continuesOrDisplaces(Version version, Entry live) {
+        ValueOrder values = map.values();
+        ValueId id = values.idOf(version);
+        ValueId liveId = values.idOf(live);
+        // A backdated value can be live although values of a higher rank have ended.
+        boolean isNewer = liveId.isBackdated() && liveId.firstCreated() > id.created();
+        return !live.isEmptied() && !isNewer && (liveId.began() <= id.began() || values.compare(version, live) > 0);
+    }
+
+    /** Whether the records say that a value has ended, if those of its key have ended up to this rank. */
+    private boolean isRecorded(long keyHash, ValueId id, long until) {
+        if (id.created() == id.began()) {
+            return id.began() <= until;
+        }
+        return id.existsSince() <= until
+                || id.isExclusive() && removals.get(Kind.VALUE, ContentHash.of(keyHash, EDITS, id.created())) > 0
+                || isBackdatedRecorded(Kind.VALUE, keyHash, id)
+                || isBackdatedRecorded(Kind.SUPERSEDED, keyHash, id);
+    }
+
+    private boolean isBackdatedRecorded(Kind kind, long keyHash, ValueId id) {
+        return id.began() <= removals.get(kind, ContentHash.of(keyHash, BACKDATED_RANK, 0))
+                && id.created() <= removals.get(kind, ContentHash.of(keyHash, BACKDATED_CREATION, 0));
     }
 
     /** The touch of the last collection that was removed from a key; null if none is known. */

@@ -6,6 +6,7 @@ import io.grapevine.base.ValueId;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.Version;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.replication.OutgoingWrites;
@@ -58,6 +59,7 @@ final class LateChanges {
     /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
         outgoing.removeExpiredUnderPrefix(now, arriving);
+        dropOutdatedTombstones(now, arriving);
         long removed = applyUnseenRemoval(arriving);
         removedTimestamp = removed;
         beforeArrival =
@@ -80,7 +82,7 @@ final class LateChanges {
                         && id.isSameValue(map.values().idOf(entry)))
                 .toList();
         // A value that is live here may be backdated to before the removal, so it says nothing about a removed put.
-        boolean isRemovedPut = id.isExclusive() && id.began() < removed;
+        boolean isRemovedPut = id.isExclusive() && id.existsSince() < removed;
         if (ended.hasEnded(key.hash(), arriving, isRemovedPut ? ofValue : present)) {
             end(now, key, arriving, id);
         } else if (ended.hasRemovedWrites(key.hash(), arriving, ofValue)) {
@@ -92,6 +94,38 @@ final class LateChanges {
                     versions,
                     ofValue.isEmpty() ? arriving.leftNanos() : TypedCopies.leftNanos(ofValue, now.nanos()));
         }
+    }
+
+    /**
+     * A tombstone would outrank a backdated value that was created after it. It ends early instead, whichever of the
+     * two arrives, and leaves the late changes of its own value to the records.
+     */
+    private void dropOutdatedTombstones(Now now, VersionedEntry arriving) {
+        boolean mayMeetTombstone = !ended.isEmpty()
+                && (arriving.kind() == EntryKind.TYPED || arriving.creation() != 0)
+                && map.values().idOf(arriving).isBackdated();
+        if (!arriving.isEmptied() && !mayMeetTombstone || map.dots().state(arriving.dot()) == OrMap.State.DEAD) {
+            return;
+        }
+        List<Entry> present = map.siblings(map.keyAt(arriving.address()), now.nanos());
+        List<Entry> shown = present.stream().filter(entry -> !entry.isEmptied()).toList();
+        if (shown.isEmpty()) {
+            List<Dot> outdated = present.stream()
+                    .filter(entry -> isOutdated(entry, arriving))
+                    .map(Entry::dot)
+                    .toList();
+            map.mergeDead(now, outdated, RemovalCause.EXPIRED);
+        } else if (shown.stream().allMatch(entry -> isOutdated(arriving, entry))) {
+            ended.onRemoved(map.keyHash(arriving), arriving);
+            map.mergeDead(now, List.of(arriving.dot()), RemovalCause.EXPIRED);
+        }
+    }
+
+    private boolean isOutdated(Version tombstone, Version version) {
+        return tombstone.isEmptied()
+                && !version.isEmptied()
+                && tombstone.timestamp() < map.values().idOf(version).firstCreated()
+                && map.values().compare(tombstone, version) > 0;
     }
 
     /** A version of a value that merges has arrived from another node, live or expired. */

@@ -18,7 +18,7 @@ import io.grapevine.roster.RosterView;
  */
 final class RemovalRetention {
 
-    /** The least time that recent records of values are kept, unless they overflow. Detecting a failure takes less. */
+    /** The least time that recent records are kept, unless they overflow. Detecting a failure takes less. */
     private static final long RECENT_NANOS = 60_000_000_000L;
 
     private static final long CHECK_NANOS = 500_000_000L;

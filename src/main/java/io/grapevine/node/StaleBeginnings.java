@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Beginning;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.HybridClock;
 import io.grapevine.crdt.OrMap;
@@ -10,13 +11,12 @@ import io.grapevine.store.block.Key;
 import java.util.List;
 
 /**
- * Backdates the values that changes create on a stale node. Such a node may find a key missing only because it lacks a
- * put. The later beginning wins, so the new value has to begin before every put that the node can lack, but after the
- * values of the key that it has seen end, and after those that a removal will end when they arrive. Nodes of all
- * releases then rank it alike.
+ * Decides the {@link Beginning} of each value that depends on what this node shows: that of a change which finds its
+ * key missing, and that of a conditional put.
  *
- * <p>A fresh node must not backdate: it may have missed a put and a removal that were coalesced, and its value would
- * end with them.
+ * <p>A stale node may show that only because it lacks a put. The later beginning wins, so it backdates the new value to
+ * before every put that it can lack, but after the values of the key that it has seen end. Nodes of all releases then
+ * rank it alike. The value also records its real creation, so that earlier removals leave it alone.
  */
 final class StaleBeginnings {
 
@@ -25,7 +25,7 @@ final class StaleBeginnings {
     /** Below the timestamps of all writes, and above those that the encoding of values reserves. */
     private static final long BEFORE_ALL_WRITES = 1L << 32;
 
-    private record Reading(long timestamp, long nanos) {}
+    private record Reading(long timestamp, long nanos, long shedCount) {}
 
     private final OrMap map;
     private final OutgoingWrites writes;
@@ -44,7 +44,7 @@ final class StaleBeginnings {
         this.writes = parts.replication.writes();
         this.endedValues = parts.endedValues;
         this.staleness = staleness;
-        newer = new Reading(BEFORE_ALL_WRITES, now.nanos());
+        newer = new Reading(BEFORE_ALL_WRITES, now.nanos(), 0);
         older = newer;
         complete = newer;
     }
@@ -52,11 +52,14 @@ final class StaleBeginnings {
     void onWakeup(Now now) {
         if (now.nanos() - newer.nanos >= MARGIN_NANOS && !isStale(now)) {
             older = newer;
-            newer = new Reading(map.hlc().at(now), now.nanos());
+            newer = new Reading(map.hlc().at(now), now.nanos(), map.counts().shed());
         }
         // An idle node has no lease, and can miss puts without knowing it.
         if (complete.nanos != older.nanos && !staleness.forAnswers(now).isStale()) {
             complete = older;
+            if (complete.shedCount == map.counts().shed()) {
+                map.eviction().onShedValuesFetched();
+            }
         }
     }
 
@@ -74,45 +77,40 @@ final class StaleBeginnings {
     }
 
     /**
-     * When the value begins that a change with this timestamp creates.
+     * For the value that a change with this timestamp creates.
      *
      * @param endedUntil as in {@link ValueId}
      */
-    long beginning(Now now, Key key, long timestamp, long endedUntil) {
-        if (!isStale(now)) {
-            return timestamp;
-        }
-        long ended = Math.max(endedUntil, writes.lastRemoval(key) - 1);
-        long latest = ended;
-        for (Entry tombstone : map.siblings(key, now.nanos())) {
-            latest = Math.max(latest, map.values().idOf(tombstone).began());
-        }
-        List<ValueId> expired = map.typed().expiredIds(now, key);
-        if (!expired.isEmpty() && expired.get(0).began() > latest) {
-            if (canPrecede(key, expired.get(0), ended)) {
-                return expired.get(0).began() - 1;
-            }
-            latest = expired.get(0).began();
-        }
-        return Math.min(timestamp, Math.max(earliest(now), latest + 1));
+    Beginning ofChange(Now now, Key key, long timestamp, long endedUntil) {
+        long rank = isStale(now) ? Math.min(timestamp, rank(now, key, endedUntil, false)) : timestamp;
+        return new Beginning(rank, timestamp);
     }
 
-    /** The same for a put that depends on what the stale node shows. A string is named by its timestamp alone. */
-    long rankOfPut(Now now, Key key, long endedUntil) {
+    /**
+     * For a conditional put at a stale node. If it has found a value, it is an edit, and takes over that creation.
+     *
+     * @param isDocument whether it replaces the root of a document, whose versions also rank by their real timestamps
+     */
+    Beginning ofPut(Now now, Key key, boolean hasFoundValue, boolean isDocument) {
+        long rank = rank(now, key, endedValues.endedUntil(key.hash()), !(isDocument && hasFoundValue));
+        map.hlc().observe(rank);
+        List<Entry> found = hasFoundValue ? map.values().current(map.siblings(key, now.nanos())) : List.of();
+        long creation = found.stream()
+                .mapToLong(version -> map.values().idOf(version).created())
+                .max()
+                .orElseGet(() -> map.hlc().tick(now));
+        return new Beginning(rank, creation);
+    }
+
+    private long rank(Now now, Key key, long endedUntil, boolean needsOwnRank) {
         long latest = Math.max(endedUntil, writes.lastRemoval(key));
         List<Entry> live = map.siblings(key, now.nanos());
         List<ValueId> expired = map.typed().expiredIds(now, key);
         if (!expired.isEmpty()) {
-            long began = expired.get(0).began();
-            // Only one string fits before the put. The edits of its writer rank by their dots.
-            boolean isFree = expired.stream().allMatch(id -> id.began() == began)
-                    && live.stream()
-                            .allMatch(entry -> entry.timestamp() == began - 1
-                                    && entry.origin().equals(map.self()));
-            if (isFree && canPrecede(key, expired.get(0), latest)) {
-                return began - 1;
+            if (canPrecede(key, expired.get(0), latest) && hasRoomBefore(expired, live, needsOwnRank)) {
+                return expired.get(0).began() - 1;
             }
-            latest = Math.max(latest, began);
+            latest = Math.max(latest, expired.get(0).began());
         }
         for (Entry replaced : live) {
             // A put that keeps a TTL has to rank above that too, and leave a timestamp free for its own successor.
@@ -120,9 +118,21 @@ final class StaleBeginnings {
             latest = Math.max(latest, Math.max(HybridClock.asFirstTtl(began), began + 1));
         }
         long rank = Math.max(earliest(now), latest + 1);
-        // The string may become the first write of a counter, so it must not reuse the timestamp of a removed write.
+        // A string may become the first write of a counter, so it must not reuse the timestamp of a removed write.
         long removed = endedValues.removedUntil(key.hash(), rank, map.self().low());
-        return Math.max(rank, removed + 1);
+        return needsOwnRank ? Math.max(rank, removed + 1) : rank;
+    }
+
+    /** A string is named by its rank, so only one fits before the expired put. Its writer's edits rank by dot. */
+    private boolean hasRoomBefore(List<ValueId> expired, List<Entry> live, boolean needsOwnRank) {
+        long began = expired.get(0).began();
+        if (!needsOwnRank) {
+            return live.stream().allMatch(entry -> map.values().idOf(entry).began() < began);
+        }
+        return expired.stream().allMatch(id -> id.began() == began)
+                && live.stream()
+                        .allMatch(entry ->
+                                entry.timestamp() == began - 1 && entry.origin().equals(map.self()));
     }
 
     /**
@@ -137,6 +147,9 @@ final class StaleBeginnings {
 
     /** One step for each margin puts a value after its predecessors that this node has forgotten. */
     private long earliest(Now now) {
-        return complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
+        long beforeMissed = complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
+        // A shed value may itself be backdated to before all writes.
+        long beforeShed = Math.max(BEFORE_ALL_WRITES / 2, map.eviction().lowestShedRank() - 2);
+        return Math.min(beforeMissed, beforeShed);
     }
 }

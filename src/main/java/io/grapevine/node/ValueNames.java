@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Beginning;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Version;
@@ -17,6 +18,7 @@ public final class ValueNames {
     private final OrMap map;
     private final EndedValues ended;
     private final StaleBeginnings stale;
+    private boolean backdatesPuts;
 
     ValueNames(OrMap map, EndedValues ended, StaleBeginnings stale) {
         this.map = map;
@@ -29,6 +31,11 @@ public final class ValueNames {
         return map.typed().isNew(keyHash) && ended.endedUntil(keyHash) == 0 && !stale.isStale(now);
     }
 
+    /** Sets whether a change that replaces a whole document is a conditional put at a stale node. */
+    void setBackdatesPuts(boolean backdates) {
+        backdatesPuts = backdates;
+    }
+
     /**
      * Names the result of a client's change.
      *
@@ -39,14 +46,18 @@ public final class ValueNames {
             return value;
         }
         boolean isPut = value.isReplacedBy(write);
-        if (shown.isEmpty() ? isPut : shown.get(0).isLocal()) {
+        if (isPut && backdatesPuts) {
+            Beginning beginning = stale.ofPut(now, key, !shown.isEmpty(), true);
+            return value.named(ValueId.ofPut(beginning.rank(), write.origin()).createdAt(beginning.creation()));
+        } else if (shown.isEmpty() ? isPut : shown.get(0).isLocal()) {
             return value.named(ValueId.ofPut(write.timestamp(), write.origin()));
         } else if (shown.isEmpty()) {
             List<Long> expiredTtls = map.typed().expiredTtls(now, key);
             // A tombstone that the change has merged may be staged, and so in no record yet.
             long endedUntil = Math.max(ended.endedUntil(key.hash()), value.endedUntil());
-            long began = stale.beginning(now, key, write.timestamp(), endedUntil);
-            return value.named(ValueId.ofChange(began, endedUntil, expiredTtls).createdAt(write.timestamp()));
+            Beginning beginning = stale.ofChange(now, key, write.timestamp(), endedUntil);
+            return value.named(
+                    ValueId.ofChange(beginning.rank(), endedUntil, expiredTtls).createdAt(beginning.creation()));
         }
         return isPut ? value.named(idOf(shown).overwrittenAt(write.timestamp())) : continued(shown, value);
     }

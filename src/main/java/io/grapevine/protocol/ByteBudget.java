@@ -7,7 +7,7 @@ import io.grapevine.protocol.ReplicationMessage.Item;
 
 /**
  * Tracks how many bytes are left while the lists of one message grow. It knows which origins the message has named
- * already, so the count is exact.
+ * already, so the count is exact, but for up to two bytes too many for each backdated put.
  *
  * <p>Start with the message with empty lists. Then call {@code tryTake} for each element in the message's order, and
  * add those that fit to the message. Not thread-safe.
@@ -36,6 +36,7 @@ public final class ByteBudget {
     /** Counts the next element of the message if it fits. Returns whether it did. */
     public boolean tryTake(Item item) {
         out.mark();
+        CreationsCodec.measure(out, item);
         ItemCodec.write(out, item);
         return keep();
     }

@@ -28,6 +28,7 @@ final class ByteReader extends CheckedBytes<MalformedDatagramException> {
     /** The origins that the message has named so far, at the places from 1 on. */
     private Origin[] named = NONE;
     private int namedCount;
+    private @Nullable CreationsCodec creations;
     private byte @Nullable [] scratch;
 
     /** Reads the newest protocol version from {@code position} up to {@code limit}. */
@@ -60,6 +61,15 @@ final class ByteReader extends CheckedBytes<MalformedDatagramException> {
     void beginMessage(Origin sender) {
         this.sender = sender;
         namedCount = 0;
+    }
+
+    void setCreations(@Nullable CreationsCodec ofMessage) {
+        creations = ofMessage;
+    }
+
+    /** As {@link CreationsCodec#next}. */
+    long nextCreation() {
+        return creations == null ? 0 : creations.next();
     }
 
     /** Counts elements towards {@link EnvelopeCodec#MAX_ELEMENTS}, and the memory that each takes, before it is allocated. */

@@ -152,7 +152,7 @@ final class EntryCodec {
             throw in.malformed(
                     "a block with wrong lengths, a key that is not UTF-8, or control characters in its content type");
         }
-        return VersionedEntry.of(dot, timestamp, touch, leftNanos, block);
+        return VersionedEntry.of(dot, timestamp, touch, leftNanos, block).createdAt(in.nextCreation());
     }
 
     private static boolean isWellFormed(byte[] block) {

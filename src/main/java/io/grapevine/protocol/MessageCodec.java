@@ -41,6 +41,7 @@ final class MessageCodec {
 
     /** @param sender the sender of the datagram; null if it is unknown and only the size is needed */
     static void write(ByteWriter out, @Nullable Origin sender, NodeMessage message) {
+        CreationsCodec.write(out, message);
         out.beginMessage(sender);
         out.elements(1, DecodeMemoryLimit.MESSAGE);
         MessageKind kind = MessageKind.of(message);
@@ -87,6 +88,7 @@ final class MessageCodec {
 
     /** Reads a message; null if it was skipped, because only newer nodes know its kind. */
     static @Nullable NodeMessage read(ByteReader in, Origin sender) throws MalformedDatagramException {
+        in.setCreations(CreationsCodec.read(in));
         in.beginMessage(sender);
         in.elements(1, DecodeMemoryLimit.MESSAGE);
         MessageKind kind = MessageKind.read(in);

@@ -47,6 +47,7 @@ public enum MessageKind {
     LEASE_REPLY(68, LeaseMessage.Reply.class),
     REMOVALS(70, RemovalsMessage.class),
     KEY_VERSIONS(71, ReplicationMessage.KeyVersions.class),
+    // 72 is the code of CreationsCodec.
     PATH(80, PathMessage.class);
 
     /**

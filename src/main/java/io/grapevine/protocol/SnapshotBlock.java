@@ -31,6 +31,8 @@ import java.util.List;
  *   {@code snapshot-skipped}. It has all entries by then, with the right ttls.
  *   <li>A touch with the timestamp 2^62 is the record of a removal. The 16 bytes of its origin are the record, as in
  *   a {@link RemovalsMessage}. Backups have none.
+ *   <li>A touch whose number has 2^59 added is the creation of a backdated put, whose own touch follows. Backups have
+ *   none.
  *   <li>A block of dead dots without any dot is the {@linkplain Dead#STALE_MARK mark of a stale backup}.
  *   <li>A block of touches without any touch is the {@linkplain Touches#COMPLETE_MARK mark of a complete backup}.
  *   <li>The chunks of strong keys are those of one {@code strong.state.StateScan}, which describes them. Together they are the committed state at one position
@@ -91,10 +93,23 @@ public sealed interface SnapshotBlock {
 
         /** No entry has this touch. */
         private static final long REMOVAL_MARK = Envelope.MAX_CLOCK;
+        /** No entry has a number with this bit. */
+        private static final long CREATION_BIT = 1L << 59;
 
         /** The record of a removal, which snapshots store among the touches. */
         public static TouchedEntry ofRemoval(long id, long stamp) {
             return new TouchedEntry(new Dot(new Origin(id, stamp), 1), REMOVAL_MARK, VersionedEntry.FOREVER);
+        }
+
+        /** The creation of a backdated put, which build 1dbdba4e skips as the touch of an unknown entry. */
+        public static TouchedEntry ofCreation(Dot dot, long creation) {
+            Dot marked = new Dot(dot.origin(), dot.number() | CREATION_BIT);
+            return new TouchedEntry(marked, creation, VersionedEntry.FOREVER);
+        }
+
+        /** The creation that this record has for an entry; 0 if it is any other record. */
+        public long creationOf(Dot entry) {
+            return dot.number() == entry.number() + CREATION_BIT && dot.origin().equals(entry.origin()) ? touch : 0;
         }
 
         public boolean isRemoval() {

@@ -41,6 +41,7 @@ public final class WireSizes {
     /** The largest size of the element in a list. */
     public static int of(Item item) {
         ByteWriter out = ByteWriter.measuring();
+        CreationsCodec.measure(out, item);
         ItemCodec.write(out, item);
         return out.position();
     }
@@ -48,6 +49,7 @@ public final class WireSizes {
     /** See {@link #of(Item)}. */
     public static int of(VersionedEntry version) {
         ByteWriter out = ByteWriter.measuring();
+        CreationsCodec.measure(out, version);
         EntryCodec.write(out, version);
         return out.position();
     }

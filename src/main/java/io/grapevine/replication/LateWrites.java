@@ -100,7 +100,7 @@ final class LateWrites {
     boolean isRemoved(VersionedEntry arrived) {
         // A tombstone has the timestamp of the value whose elements it hides. If it ended before that value, the nodes
         // that have the value would write it again and again.
-        return arrived.kind().isOfClients() && !arrived.isEmptied() && removedAfter(arrived, arrived.timestamp()) > 0;
+        return arrived.kind().isOfClients() && !arrived.isEmptied() && removedAfter(arrived, arrived.writtenAt()) > 0;
     }
 
     /** The timestamp of the last removal of the entry's key, by name or by prefix; 0 unless it is after this one. */
@@ -145,7 +145,8 @@ final class LateWrites {
     /** Gives an entry the ttl which this node has given its key after the entry was written. */
     void applyTouch(Now now, VersionedEntry arrived, OutgoingWrites writes) {
         Touch change = touches.isEmpty() || !arrived.kind().isOfClients() ? null : touches.get(map.keyHash(arrived));
-        Entry entry = change == null || arrived.timestamp() >= change.touched ? null : map.dots().entry(arrived.dot());
+        Entry entry = change == null || arrived.writtenAt() >= change.touched ? null
+                : map.dots().entry(arrived.dot());
         if (change == null || entry == null || entry.touch() >= change.touched) {
             return;
         }

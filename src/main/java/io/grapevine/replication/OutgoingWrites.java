@@ -209,7 +209,7 @@ public final class OutgoingWrites {
         Entry shown = map.live(keyHash, now.nanos());
         if (shown != null && !shown.isStrong()) {
             List<Entry> versions = map.siblings(map.keyAt(shown.address()), now.nanos());
-            if (versions.stream().allMatch(version -> version.timestamp() < timestamp && !version.isEmptied())) {
+            if (versions.stream().allMatch(version -> version.writtenAt() < timestamp && !version.isEmptied())) {
                 List.copyOf(versions).forEach(version -> cancel(now, version.version(now)));
             }
         }

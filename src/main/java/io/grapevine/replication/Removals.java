@@ -108,11 +108,14 @@ public final class Removals {
         isRetaining = false;
     }
 
-    /** Forgets the recent records of values from before the previous call. */
+    /** Forgets the recent records of values, keys and prefixes from before the previous call. */
     public void age() {
         recent(Kind.VALUE).rotate();
         if (!isRetaining) {
             recent(Kind.SUPERSEDED).rotate();
+            recent(Kind.KEY).rotate();
+            recent(Kind.PREFIX).rotate();
+            recent(Kind.UNFINISHED_PREFIX).rotate();
         }
     }
 

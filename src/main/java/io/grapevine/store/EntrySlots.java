@@ -39,8 +39,9 @@ public final class EntrySlots<E extends StoredEntry> {
     /** Creates the copy of a slot, as the class of entries that the user of the store has. */
     public interface Factory<E> {
 
-        /** @param touch 0 for none */
-        E create(Object content, @Nullable StoredOrigin origin, long numberWithFlags, long timestamp, long touch, long deadlineNanos, long keyHash, long contentHash);
+        /** The touch and the creation are 0 if the entry has none. */
+        E create(Object content, @Nullable StoredOrigin origin, long numberWithFlags, long timestamp, long touch,
+                long creation, long deadlineNanos, long keyHash, long contentHash);
     }
 
     /** Holds the numbers of slots. */
@@ -63,7 +64,7 @@ public final class EntrySlots<E extends StoredEntry> {
     private static final int CONTENT_HASH = 32;
     private static final int RECENCY = 40;
     private static final int ORIGIN = 44;
-    /** The length of the block, 0 if that is the attachment, and the two flags below. */
+    /** The length of the block, 0 if that is the attachment, and the flags below. */
     private static final int FORM = 48;
     private static final int HEADER_BYTES = 50;
     // Only in entries that expire.
@@ -76,6 +77,8 @@ public final class EntrySlots<E extends StoredEntry> {
     private static final int EXPIRES = 1 << 15;
     /** The touch is in the last eight bytes before the block. */
     private static final int TOUCHED = 1 << 14;
+    /** The creation is in the eight bytes before the touch. */
+    private static final int BACKDATED = 1 << 13;
     private static final int LENGTH_MASK = (1 << 11) - 1;
 
     /** With this many moves for each freed slot, pages that are three quarters full get empty as fast as slots are freed. */
@@ -141,6 +144,7 @@ public final class EntrySlots<E extends StoredEntry> {
         }
         E entry = factory.create(content, origins.get((int) INT.get(page, at + ORIGIN)), (long) LONG.get(page, at + NUMBER), (long) LONG.get(page, at + TIMESTAMP),
                 (form & TOUCHED) == 0 ? 0 : (long) LONG.get(page, from - Long.BYTES),
+                (form & BACKDATED) == 0 ? 0 : (long) LONG.get(page, from - 2 * Long.BYTES),
                 (form & EXPIRES) == 0 ? Deadlines.NEVER : (long) LONG.get(page, at + DEADLINE),
                 (long) LONG.get(page, at + KEY_HASH), (long) LONG.get(page, at + CONTENT_HASH));
         entry.recency = (int) INT.get(page, at + RECENCY);
@@ -350,9 +354,12 @@ public final class EntrySlots<E extends StoredEntry> {
 
     private int write(StoredEntry entry, int state) {
         Object content = entry.content();
-        byte[] packed = content instanceof byte[] block && block.length <= StoredEntry.MAX_COPIED_BYTES && !pages.isNearLimit() ? block : null;
+        int flags = (entry.expires() ? EXPIRES : 0) | (entry.touch() == 0 ? 0 : TOUCHED)
+                | (entry.creation() == 0 ? 0 : BACKDATED);
+        int room = Math.min(StoredEntry.MAX_COPIED_BYTES, Pages.MAX_SLOT_BYTES - blockOffset(flags));
+        byte[] packed = content instanceof byte[] block && block.length <= room && !pages.isNearLimit() ? block : null;
         int length = packed == null ? 0 : packed.length;
-        int form = length | (entry.expires() ? EXPIRES : 0) | (entry.touch() == 0 ? 0 : TOUCHED);
+        int form = length | flags;
         int slot = pages.allocate(blockOffset(form) + length, packed == null ? content : null);
         byte[] page = pages.page(slot);
         int at = offset(slot);
@@ -371,6 +378,9 @@ public final class EntrySlots<E extends StoredEntry> {
         }
         if (entry.touch() != 0) {
             LONG.set(page, at + blockOffset(form) - Long.BYTES, entry.touch());
+        }
+        if (entry.creation() != 0) {
+            LONG.set(page, at + blockOffset(form) - 2 * Long.BYTES, entry.creation());
         }
         if (packed != null) {
             System.arraycopy(packed, 0, page, at + blockOffset(form), length);
@@ -407,7 +417,8 @@ public final class EntrySlots<E extends StoredEntry> {
     }
 
     private static int blockOffset(int form) {
-        return ((form & EXPIRES) == 0 ? HEADER_BYTES : EXPIRING_HEADER_BYTES) + ((form & TOUCHED) == 0 ? 0 : Long.BYTES);
+        return ((form & EXPIRES) == 0 ? HEADER_BYTES : EXPIRING_HEADER_BYTES)
+                + Integer.bitCount(form & (TOUCHED | BACKDATED)) * Long.BYTES;
     }
 
     private int intAt(int slot, int field) {

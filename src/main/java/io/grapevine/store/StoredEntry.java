@@ -225,6 +225,11 @@ public abstract class StoredEntry implements EntryBlock {
         return EntryKind.ofLetter(head[HEADER_BYTES + 1]) == EntryKind.TYPED ? EntryBlock.kindByTypeLetter(head) : EntryBlock.kind(head);
     }
 
+    /** When the value of a backdated put was really created; 0 for all other entries. Such a put has a touch. */
+    public long creation() {
+        return 0;
+    }
+
     /** Whether both are copies of one stored entry. A touch makes another entry. */
     @Override
     public final boolean equals(@Nullable Object other) {

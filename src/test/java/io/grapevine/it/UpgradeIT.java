@@ -492,6 +492,52 @@ class UpgradeIT {
             }
         }
 
+        /** Node 2 writes while it is isolated. Later, each version opens the other's snapshot of those writes. */
+        @Test
+        void conditionalWritesOfAnIsolatedNodeConvergeAndOutliveARollback() throws IOException {
+            configChange = config -> {
+                Path snapshots = directory.resolve("snapshots-" + Math.min(2, started.size()));
+                config.disk().put("directory", snapshots.toString());
+            };
+            IntStream.range(0, NODES).forEach(node -> start(node, node == 0));
+            processes.awaitReady(NODES);
+            try (Jedis old = redis(0); Jedis current = redis(1); Jedis isolated = redis(2)) {
+                old.mset("edited", "1", "removed", "1", "overwritten", "1");
+                processes.awaitEqual(NODES);
+                call(2, "POST", "/v1/cluster/disconnect");
+                old.del("removed");
+                current.set("overwritten", "7");
+                List.of("edited", "removed", "overwritten")
+                        .forEach(key -> isolated.set(key, "2", SetParams.setParams().xx()));
+                isolated.msetnx("created", "0", "created", "3", "counted", "3");
+                List.of("counted", "added").forEach(isolated::incr);
+
+                call(2, "POST", "/v1/cluster/connect");
+                processes.awaitReady(NODES);
+                processes.awaitEqual(NODES);
+                old.incr("added");
+            }
+            IntStream.range(0, NODES).forEach(this::expectConditionalWrites);
+
+            IntStream.range(0, NODES).forEach(UpgradeIT.this::stop);
+            for (boolean byPrevious : List.of(true, false)) {
+                NodeProcess alone = start(2, byPrevious);
+                alone.awaitReady();
+                expectConditionalWrites(2);
+                assertThat(processes.client(2).put("saved", "1")).isEqualTo(byPrevious ? 201 : 204);
+                stop(2);
+                assertThat(alone.output()).doesNotContain("event=snapshot-skipped");
+            }
+        }
+
+        private void expectConditionalWrites(int node) {
+            NodeClient client = processes.client(node);
+            soon().untilAsserted(() -> assertThat(List.of("edited", "overwritten", "created", "counted", "added"))
+                    .map(client::get).containsExactly("2", "7", "3", "4", "2"));
+            assertThat(client.getEntry("removed").statusCode()).isEqualTo(404);
+            assertThat(client.metric("grapevine_messages_refused_total{reason=\"malformed\"}")).isZero();
+        }
+
         @Test
         void grantsTheFirstLockOfAClusterDuringTheUpgrade() throws IOException {
             for (int node = 0; node < NODES; node++) {

@@ -68,11 +68,11 @@ final class MapMutants {
                                         + "                died += mergeDeadDot(now, new Dot(dot.origin(), number), cause, by) ? 1 : 0;\n            }"),
                 Mutant.of("the deadline is sent instead of the time left", Nets.TTL, "nothing is shown after its ttl",
                                 "nothing is gone before its ttl", "nothing is given up")
-                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp(), touch(), leftNanos(now.nanos()), content());",
+                        .edit(ENTRY, "return version(touch(), leftNanos(now.nanos()));",
                                 "return VersionedEntry.of(dot(), timestamp(), touch(), expires() ? Math.max(0, deadlineNanos()) : VersionedEntry.FOREVER, content());"),
                 Mutant.of("the time left is computed once, not for each message", Nets.TTL,
                                 "nothing is shown after its ttl")
-                        .edit(ENTRY, "return VersionedEntry.of(dot(), timestamp(), touch(), leftNanos(now.nanos()), content());",
+                        .edit(ENTRY, "return version(touch(), leftNanos(now.nanos()));",
                                 "return VersionedEntry.of(dot(), timestamp(), touch(), originState().firstLeft.computeIfAbsent(this, any -> leftNanos(now.nanos())), content());")
                         .edit(LOG, "    private final long originHash;\n",
                                 "    private final long originHash;\n    final java.util.Map<Entry, Long> firstLeft = new java.util.LinkedHashMap<>();\n"),

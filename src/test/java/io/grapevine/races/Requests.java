@@ -54,6 +54,10 @@ final class Requests {
             new Request("SETNX", Action.PUT, ValueType.TEXT, Ttl.NONE, "SETNX $k $e").onlyIf(Condition.ABSENT),
             new Request("SET:nx", Action.PUT, ValueType.COUNTER, Ttl.SET, "SET $k $n NX PX $t")
                     .onlyIf(Condition.ABSENT),
+            new Request("SET:xx", Action.PUT, ValueType.COUNTER, Ttl.SET, "SET $k $n XX PX $t")
+                    .onlyIf(Condition.PRESENT),
+            new Request("SET:xx:get", Action.PUT, ValueType.COUNTER, Ttl.KEEP, "SET $k $n XX GET KEEPTTL")
+                    .onlyIf(Condition.PRESENT),
             new Request("MSETNX", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSETNX $k $e").onlyIf(Condition.ABSENT),
             new Request("APPEND", Action.ADD, ValueType.COUNTER, Ttl.KEEP, "APPEND $k $n"),
             new Request("MSET", Action.PUT, ValueType.TEXT, Ttl.NONE, "MSET $k $e"),
@@ -69,6 +73,10 @@ final class Requests {
                     ValueType.DOCUMENT,
                     Ttl.KEEP,
                     "JSON.SET $k $ {'$e':$n,'s':$n,'o':{'$e':$n}}"),
+            new Request("JSON.SET:nx", Action.PUT, ValueType.DOCUMENT, Ttl.KEEP, "JSON.SET $k $ {'$e':$n} NX")
+                    .onlyIf(Condition.ABSENT),
+            new Request("JSON.SET:xx", Action.PUT, ValueType.DOCUMENT, Ttl.KEEP, "JSON.SET $k $ {'$e':$n} XX")
+                    .onlyIf(Condition.PRESENT),
             new Request("JSON.MERGE", Action.ADD, ValueType.DOCUMENT, Ttl.KEEP, "JSON.MERGE $k $ {'$e':$n}"),
             new Request(
                             "JSON.NUMINCRBY",

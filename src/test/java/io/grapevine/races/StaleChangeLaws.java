@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class StaleChangeLaws {
 
-    private static final int KEY_COUNT = 600;
+    private static final int KEY_COUNT = 800;
     private static final long TTL_NANOS = 1_000 * SECOND;
     private static final long SHORT_TTL_NANOS = 1_500 * MILLI;
 
@@ -53,6 +54,8 @@ class StaleChangeLaws {
             "patch",
             "patch:ttl patch:ttl",
             "JSON.MERGE",
+            "JSON.SET:nx patch",
+            "JSON.SET:nx JSON.SET:xx",
             "add",
             "add:ttl add",
             "INCRBY",
@@ -70,9 +73,10 @@ class StaleChangeLaws {
 
     /** Requests that can follow each other in any order. The first three of each list create the key. */
     private static final List<List<String>> ONE_TYPE = Stream.of(
-                    "number number:ttl add:ttl number:keep APPEND SET:nx INCRBY touch EXPIRE persist del",
+                    "number number:ttl add:ttl number:keep APPEND SET:nx SET:xx INCRBY touch EXPIRE persist del",
                     "number number:ttl SET:nx APPEND APPEND EXPIRE EXPIRE",
-                    "put put:ttl patch:ttl put:keep patch patch touch touch del")
+                    "put put:ttl patch:ttl put:keep patch patch touch touch del",
+                    "put put:ttl patch:ttl JSON.SET:nx JSON.SET:xx patch touch del")
             .map(names -> List.of(names.split(" ")))
             .toList();
 
@@ -125,18 +129,25 @@ class StaleChangeLaws {
         }
     }
 
+    static Stream<Arguments> missedRequestsAndEdits() {
+        return Stream.of("", "del", "del:present", "touch GETDEL", "del:prefix", "text", "put:ttl patch")
+                .flatMap(missed -> Stream.of(
+                                "INCRBY APPEND APPEND", "text:present", "SET:xx SET:xx:get INCRBY", "JSON.SET:xx patch")
+                        .map(edits -> Arguments.of(missed, edits)));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"", "del", "del:prefix", "text", "put:ttl patch"})
-    void anEditOfAStringAtAStaleNodeUndoesNothing(String missed) {
+    @MethodSource("missedRequestsAndEdits")
+    void anEditOfAStringAtAStaleNodeUndoesNothing(String missed, String edits) {
         try (RaceCluster cluster = new RaceCluster(1)) {
             cluster.keepLease(C);
-            send(cluster, A, "key", "number:ttl", 0, TTL_NANOS);
+            send(cluster, A, "key", edits.startsWith("JSON") ? "put:ttl" : "number:ttl", 0, TTL_NANOS);
             cluster.run(10 * SECOND);
             cluster.disconnect(true);
             cluster.connectOnly(A, B);
             send(cluster, A, "key", missed, 1, TTL_NANOS);
             cluster.run(10 * SECOND);
-            send(cluster, C, "key", "INCRBY APPEND APPEND", 3, TTL_NANOS);
+            send(cluster, C, "key", edits, 3, TTL_NANOS);
             Reading expected = cluster.client(missed.isEmpty() ? C : A).read("key", cluster.nanos());
             healAndExpect(cluster, expected);
         }
@@ -172,10 +183,40 @@ class StaleChangeLaws {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 60})
+    void anEditThatKeepsTheTtlGetsAMissedRenewal(int cutSeconds) {
+        try (RaceCluster cluster = new RaceCluster(1)) {
+            cluster.keepLease(C);
+            cluster.run(10 * SECOND);
+            send(cluster, A, "key", "number", 0, TTL_NANOS);
+            cluster.run(300 * MILLI);
+            send(cluster, A, "key", "touch", 0, 20 * SECOND);
+            cluster.run(300 * MILLI);
+            cluster.disconnect(true);
+            cluster.connectOnly(A, B);
+            send(cluster, A, "key", "touch", 1, TTL_NANOS);
+            send(cluster, A, "expected", "number:ttl", 3, TTL_NANOS);
+            cluster.run(3 * SECOND);
+            send(cluster, C, "key", "SET:xx:get", 3, TTL_NANOS);
+            cluster.run(cutSeconds * SECOND);
+
+            healAndExpect(cluster, cluster.client(A).read("expected", cluster.nanos()));
+        }
+    }
+
     /** The writes of a batch or a pipeline share one clock reading, so equal TTLs give them equal deadlines. */
     @ParameterizedTest
-    @ValueSource(strings = {"put:ttl put:ttl", "SETEX SETEX", "del patch:ttl put:ttl"})
-    void aPutSetsItsTtlEvenIfTheKeyHasThatDeadlineAlready(String batch) {
+    @ValueSource(
+            strings = {
+                "put:ttl put:ttl",
+                "SETEX SETEX",
+                "del patch:ttl put:ttl",
+                "put:ttl put:keep",
+                "put put:keep",
+                "SETEX APPEND"
+            })
+    void aChangeOfAnOverwrittenValueLeavesTheTtlOfItsSuccessorsAlone(String batch) {
         try (RaceCluster cluster = new RaceCluster(1)) {
             cluster.keepLease(C);
             send(cluster, A, "key", "put", 0, TTL_NANOS);
@@ -291,9 +332,7 @@ class StaleChangeLaws {
         boolean isUnfit = stored.equals("JSON.SET") && past.contains(":ttl");
         List<String> choices = random.nextInt(3) == 0 ? STRING_WRITES : CHANGES;
         String changes = choices.get(random.nextInt(choices.size()));
-        // A backdated string can end with a removal from the last seconds before the cut.
-        boolean mayEnd = STRING_WRITES.contains(changes) && stored.isEmpty() && past.matches("(?i).*del");
-        return new Sequence(key, mayEnd ? "" : past, isUnfit ? "" : stored, changes);
+        return new Sequence(key, past, isUnfit ? "" : stored, changes);
     }
 
     private static void send(RaceCluster cluster, int node, String key, String names, int position, long ttlNanos) {

@@ -14,7 +14,8 @@ public final class BareEntry extends StoredEntry {
     }
 
     public static EntrySlots<BareEntry> newSlots() {
-        return new EntrySlots<>((content, origin, number, timestamp, touch, deadlineNanos, keyHash, contentHash) ->
+        return new EntrySlots<>((content, origin, number, timestamp, touch, creation, deadlineNanos, keyHash,
+                contentHash) ->
                 new BareEntry(content, origin, number, timestamp, deadlineNanos, keyHash, contentHash));
     }
 }

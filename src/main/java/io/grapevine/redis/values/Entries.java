@@ -3,7 +3,6 @@ package io.grapevine.redis.values;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.Precondition;
-import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.redis.command.AtomicSteps;
@@ -31,7 +30,6 @@ public final class Entries {
     /** Commands that name no ttl give none, whatever {@code cache.defaultTtl} is. */
     static final WriteOptions NO_TTL = new WriteOptions(WriteOptions.DEFAULT.contentType(), WriteOptions.FOREVER, Precondition.NONE, false);
 
-    static final WriteOptions DERIVED_NO_TTL = NO_TTL.withPrecondition(StaleChanges.DERIVED);
 
     private final ByteKeyCache cache;
     private final AtomicSteps steps;
@@ -145,11 +143,11 @@ public final class Entries {
         put(client, key, value, contentType, ttlNanos, Precondition.NONE);
     }
 
-    private void put(Client client, byte[] key, byte[] value, String contentType, long ttlNanos, Precondition marker) {
+    private void put(Client client, byte[] key, byte[] value, String contentType, long ttlNanos, Precondition found) {
         if (ttlNanos < 0 && ttlNanos != WriteOptions.KEEP_TTL) {
             remove(client, key);
         } else {
-            onWrite(client, cache.put(key, value, new WriteOptions(contentType, ttlNanos, marker, false)));
+            onWrite(client, cache.put(key, value, new WriteOptions(contentType, ttlNanos, found, false)));
         }
     }
 
@@ -160,17 +158,18 @@ public final class Entries {
 
     /** Writes a value whose options allow that. */
     void set(Client client, byte[] key, byte[] value, SetOptions options, @Nullable CacheEntry old) {
-        boolean isDerived = options.ifAbsent() || old == null && options.condition() != null;
+        boolean isConditional = options.ifAbsent() || options.ifPresent() || options.condition() != null;
+        Precondition found = old == null ? Precondition.ABSENT : Precondition.PRESENT;
         put(client, key, value, NO_TTL.contentType(), options.ttlNanos(cache, old),
-                isDerived ? StaleChanges.DERIVED : Precondition.NONE);
+                isConditional ? found : Precondition.NONE);
     }
 
     /** Replaces the value of an entry, and nothing else of it. */
     void replace(Client client, byte[] key, byte[] value, @Nullable CacheEntry old) {
         if (old == null) {
-            onWrite(client, cache.put(key, value, DERIVED_NO_TTL));
+            put(client, key, value, NO_TTL.contentType(), WriteOptions.FOREVER, Precondition.ABSENT);
         } else {
-            put(client, key, value, old.contentType(), WriteOptions.KEEP_TTL, StaleChanges.DERIVED);
+            put(client, key, value, old.contentType(), WriteOptions.KEEP_TTL, Precondition.PRESENT);
         }
     }
 

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +191,9 @@ public final class JsonCommands {
 
     /** Returns whether there was a place for the value. */
     private boolean set(Consumer<WriteResult> onWrite, byte[] key, Setting setting) {
-        return set(onWrite, key, List.of(setting), new Work());
+        Supplier<Boolean> change = () -> set(onWrite, key, List.of(setting), new Work());
+        return setting.only == Only.ALWAYS ? change.get()
+                : entries.cache().router().staleChanges().conditionally(change);
     }
 
     /** Makes one setting after the other. Returns whether there was a place for each. */

@@ -12,6 +12,7 @@ import static io.grapevine.redis.command.CommandFlag.RETURNS_VALUES;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryReader;
+import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.BatchedHandler;
@@ -22,9 +23,12 @@ import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.resp.CommandException;
 import io.grapevine.redis.resp.Reply;
 import io.grapevine.redis.resp.Request;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -224,14 +228,17 @@ public final class StringCommands {
     }
 
     private void msetnx(Client client, Request request, Reply reply) throws CommandException {
-        List<PendingSet> pairs = pairs(request, "msetnx", Entries.DERIVED_NO_TTL);
+        List<PendingSet> pairs = pairs(request, "msetnx", Entries.NO_TTL.withPrecondition(Precondition.ABSENT));
+        // Of several values for one key, the last one counts.
+        Map<ByteBuffer, PendingSet> byKey = new LinkedHashMap<>();
+        pairs.forEach(pair -> byKey.put(ByteBuffer.wrap(pair.key()), pair));
         reply.flag(entries.steps().write(() -> {
             for (PendingSet pair : pairs) {
                 if (entries.shown(pair.key()) != null) {
                     return false;
                 }
             }
-            write(client, pairs);
+            write(client, List.copyOf(byKey.values()));
             return true;
         }));
     }

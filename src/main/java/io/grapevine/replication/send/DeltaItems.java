@@ -200,6 +200,10 @@ public final class DeltaItems {
         }
         boolean isPushed = !uncertain && change.isFirstHop() && hasRoomForPart(kills);
         boolean isWhole = isPushed && entry.wholeBytes() <= maxWholeBytes;
+        if (entry.creation() != 0) {
+            // Patches and parts do not carry the creation.
+            return isWhole ? write : announcement(now, entry, kills, change.hops);
+        }
         Item patch = uncertain || kills.isEmpty() ? null : patch(entry, version, kills, change.hops, isWhole);
         if (patch == null && isWhole) {
             return write;
@@ -298,7 +302,8 @@ public final class DeltaItems {
     /** Whether the write takes at most this many bytes. The exact size is only computed if an upper bound is over the limit. */
     private static boolean fits(Write write, int bytes) {
         int most = write.version().wholeBytes() + MAX_WRITE_OVERHEAD_BYTES + MAX_DOT_BYTES * write.kills().size();
-        return most <= bytes || write.version().largeValue() == null && write.version().wholeBytes() < bytes
+        return most <= bytes && write.version().creation() == 0
+                || write.version().largeValue() == null && write.version().wholeBytes() < bytes
                 && WireSizes.of(write) <= bytes;
     }
 }

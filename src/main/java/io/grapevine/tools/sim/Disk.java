@@ -61,7 +61,7 @@ final class Disk {
         SnapshotMerge restoration = node.restore(wallMillis, clock);
         live.forEach(version -> restoration.mergeEntry(now, version));
         dead.forEach((origin, numbers) -> restoration.mergeDead(now, origin, numbers));
-        expiredTouches.forEach((dot, touch) -> restoration.mergeTouch(now, dot, touch, 0));
+        expiredTouches.forEach((dot, touch) -> restoration.mergeTouch(now, dot, touch, 0, 0));
         node.onRestored(now);
         return restoration.overLimitCount();
     }

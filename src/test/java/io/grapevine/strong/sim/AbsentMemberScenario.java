@@ -197,6 +197,51 @@ final class AbsentMemberScenario {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1", "false, 3", "true, 3"})
+    void aValueThatAnIsolatedNodeHasShedOutlivesItsChangesThere(boolean hasDisks, int writer) {
+        simulate(hasDisks, run -> {
+            List<String> keys = List.of("put", "changed", "created", "locked");
+            List.of("put", "changed", "locked")
+                    .forEach(key -> key(run, writer, key).put(ValueType.DOCUMENT, 0, 0, HOUR));
+            key(run, writer, "changed").add(ValueType.DOCUMENT, 1, 0, HOUR);
+            key(run, writer, "created").add(ValueType.DOCUMENT, 0, 0, HOUR);
+            NodeClient.at(node(run, 3).machine()).isFresh();
+            run.simulator.run(20 * SECOND);
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+            for (int i = 0; keys.stream().anyMatch(key -> key(run, 3, key).read() != null); i++) {
+                assertThat(i).as("writes until all keys are shed").isLessThan(5_000);
+                key(run, 3, "filler/" + i).put(0, 50_000, HOUR);
+                run.simulator.run(SECOND / 50);
+            }
+            key(run, 3, "filler/").removeAsPrefix();
+
+            key(run, 3, "locked").ifUnchanged().put(ValueType.DOCUMENT, 3, 0, HOUR);
+            keys.forEach(key -> key(run, 3, key).add(ValueType.DOCUMENT, 2, 0, HOUR));
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+
+            for (int node : List.of(1, 2, 3)) {
+                assertThat(keys).map(key -> shown(run, node, key)).containsExactly("{0}", "{0, 1}", "{0, 2}", "{0}");
+            }
+        });
+    }
+
+    @Test
+    void recordsOfKeysAndPrefixesAgeWhileAllMembersArePresent() {
+        simulate(false, run -> {
+            key(run, 1, "key").remove();
+            key(run, 1, "prefix/").removeAsPrefix();
+            run.simulator.run(125 * SECOND);
+
+            cutOff(run);
+            run.simulator.run(20 * SECOND);
+
+            assertThat(recordCounts(run)).containsOnly(0);
+        });
+    }
+
     /** One node creates values and goes on changing them, although another node has removed their keys in between. */
     private static void missRemoval(Run run, int writer, int remover, boolean isPrefix) {
         key(run, writer, "patched").add(ValueType.DOCUMENT, 0, 0, HOUR);

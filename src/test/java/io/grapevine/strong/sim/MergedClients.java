@@ -194,9 +194,10 @@ final class MergedClients {
         MergedStep step = record(kind, key, type, node, seen);
         int padding = simulator.chance(0.05) ? LARGE_BYTES : 0;
         step.deadlineNanos = deadline(step.setsTtl() || before == null ? ttlNanos : before.ttlNanos());
+        MergedValues writer = step.isConditional() ? values.ifUnchanged() : values;
         switch (kind) {
-            case PUT -> values.put(type, step.number, padding, ttlNanos);
-            case PUT_KEEPING_TTL -> values.put(type, step.number, padding, WriteOptions.KEEP_TTL);
+            case PUT -> writer.put(type, step.number, padding, ttlNanos);
+            case PUT_KEEPING_TTL -> writer.put(type, step.number, padding, WriteOptions.KEEP_TTL);
             case ADD_WITH_TTL -> values.patch(step.number, padding, ttlNanos);
             case ADD -> values.add(type, step.number, padding, ttlNanos);
             case TOUCH -> checkRenewed(node, step, values.touch(ttlNanos), ttlNanos);

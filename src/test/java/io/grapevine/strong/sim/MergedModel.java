@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MergedModel {
 
-    /** A value that a stale node creates ranks up to this long before the node was last fresh. */
-    private static final long STALE_MARGIN_NANOS = 7 * Simulator.SECOND;
-
     private final MergedHistory history;
     private final MergedTtls ttls;
 
@@ -131,7 +128,13 @@ final class MergedModel {
     /** A DELETE also ends the earlier writes that reach its node only afterwards, even if clients go on using them. */
     private boolean endsUnseen(MergedStep removal, MergedStep write) {
         return removal.kind == Kind.REMOVE && removal.hasConverged() && removal.isRecorded
-                && history.isEarlier(write, removal);
+                && (history.isEarlier(write, removal) || isStaleEditOfRemoved(write, removal));
+    }
+
+    /** A conditional put at a stale node ends with the put that it has found. */
+    private boolean isStaleEditOfRemoved(MergedStep write, MergedStep removal) {
+        return write.beginsStale() && history.writesOf(write.seen).stream()
+                .anyMatch(found -> found.isPut() && removal.removes(found.number));
     }
 
     /** An element that is added after the removal of its collection remains. Other changes may go with their value. */
@@ -186,11 +189,10 @@ final class MergedModel {
                         && !other.beginsStale() && !history.isEarlier(other, put));
     }
 
-    /** A value that a stale node has created can end with one that this node has never seen, or has forgotten. */
+    /** A value that a stale node has created can end with one that this node has never seen. */
     private boolean mayEndWithMissedValue(MergedStep beginning) {
         return beginning.beginsStale() && history.any(end -> (end.isPut() || end.kind == Kind.REMOVE)
-                && end.run != beginning.run
-                && (!beginning.knew(end) || beginning.nanos - end.nanos - STALE_MARGIN_NANOS < beginning.staleNanos));
+                && end.run != beginning.run && !beginning.knew(end));
     }
 
     private boolean mayBeSuccessor(MergedStep later, MergedStep beginning) {

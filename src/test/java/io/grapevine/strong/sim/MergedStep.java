@@ -94,9 +94,14 @@ final class MergedStep {
         return isPut() || writesElement() && seen.isEmpty();
     }
 
-    /** Whether it is a change that has found the key missing on a stale node. */
+    /** Every other put has a precondition. One that also keeps the TTL is the write of {@code APPEND}. */
+    boolean isConditional() {
+        return isPut() && number % 2 == 1;
+    }
+
+    /** Whether it begins a value because of what a stale node has shown. */
     boolean beginsStale() {
-        return staleNanos > 0 && begins() && !isPut();
+        return staleNanos > 0 && begins() && (!isPut() || isConditional());
     }
 
     /** Whether the values merge that this step and the other one have begun. */
@@ -157,6 +162,7 @@ final class MergedStep {
     public String toString() {
         return "#" + number + " at " + Trace.seconds(nanos) + " on " + run + ": " + kind + " " + key
                 + (writesElement() ? " " + type.name().toLowerCase(Locale.ROOT) : "")
+                + (isConditional() ? " if unchanged" : "") + (staleNanos > 0 ? " (stale)" : "")
                 + (element < 0 ? "" : " #" + element) + ", saw " + seen
                 + (deadlineNanos == NEVER ? "" : ", until " + Trace.seconds(deadlineNanos))
                 + (elementDeadlineNanos == NEVER ? "" : ", field until " + Trace.seconds(elementDeadlineNanos))

@@ -33,10 +33,23 @@ final class MergedValues {
 
     private final ByteKeyCache cache;
     private final byte[] key;
+    private final Precondition precondition;
 
     MergedValues(ByteKeyCache cache, String key) {
+        this(cache, key.getBytes(UTF_8), Precondition.NONE);
+    }
+
+    private MergedValues(ByteKeyCache cache, byte[] key, Precondition precondition) {
         this.cache = cache;
-        this.key = key.getBytes(UTF_8);
+        this.key = key;
+        this.precondition = precondition;
+    }
+
+    /** For one put, patch or removal with {@code If-Match}, or with {@code If-None-Match: *} if the key is missing. */
+    MergedValues ifUnchanged() {
+        CacheEntry shown = read();
+        Precondition unchanged = shown == null ? Precondition.ABSENT : Precondition.version(shown.version());
+        return new MergedValues(cache, key, unchanged);
     }
 
     @Nullable CacheEntry read() {
@@ -99,8 +112,8 @@ final class MergedValues {
         return ("{\"<" + element + ">\":\"" + "x".repeat(padding) + "\"}").getBytes(UTF_8);
     }
 
-    private static WriteOptions options(String contentType, long ttlNanos) {
-        return new WriteOptions(contentType, ttlNanos, Precondition.NONE, false);
+    private WriteOptions options(String contentType, long ttlNanos) {
+        return new WriteOptions(contentType, ttlNanos, precondition, false);
     }
 
     /** @param ttlNanos applies only if the value is created */
@@ -166,7 +179,7 @@ final class MergedValues {
     }
 
     void remove() {
-        write(EntryWrite.remove(key, Precondition.NONE));
+        write(EntryWrite.remove(key, precondition));
     }
 
     /** Removes all keys that begin with this one. */

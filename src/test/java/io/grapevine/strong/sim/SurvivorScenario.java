@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.cache.WriteOptions;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import io.grapevine.testkit.TestSize;
@@ -58,6 +59,14 @@ final class SurvivorScenario {
             reset.add(type, 1, 0, WINDOW_NANOS);
             reset.touch(WINDOW_NANOS);
         }
+        for (ValueType type : List.of(ValueType.COUNTER, ValueType.DOCUMENT)) {
+            MergedValues created = new MergedValues(node.cache(), "created/" + type);
+            created.ifUnchanged().put(type, 0, 0, WINDOW_NANOS);
+            created.add(type, 1, 0, WINDOW_NANOS);
+        }
+        MergedValues appended = new MergedValues(node.cache(), "appended");
+        appended.ifUnchanged().put(0, 0, WINDOW_NANOS);
+        appended.ifUnchanged().put(1, 0, WriteOptions.KEEP_TTL);
     }
 
     /** A request walks the retained and lapsed versions of its key, so these also bound its time. */
