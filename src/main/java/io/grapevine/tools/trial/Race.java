@@ -32,7 +32,7 @@ record Race(String key, List<EntryRequest> setup, EntryRequest one, EntryRequest
         return new Race(key, requests.subList(0, setupCount), requests.get(setupCount), requests.get(setupCount + 1));
     }
 
-    /** The results of both orders on a single server, and the exceptions that docs/CONCEPTS.md lists. */
+    /** The results of both orders on a single server, and the exceptions that docs/EDGE-CASES.md lists. */
     Set<EntryState> allowedResults(String defaultTtl) {
         EntryState start = EntryState.MISSING;
         for (EntryRequest request : setup) {
