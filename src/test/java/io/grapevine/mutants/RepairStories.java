@@ -36,6 +36,8 @@ final class RepairStories {
     static void many(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimulatedCluster cluster = Stage.formed(seed, 1);
+        // The lease of a waiting writer would count as bytes of the repair.
+        cluster.syncWrites = false;
         Member writer = cluster.members.get(0);
         for (int i = 0; i < KEYS_OF_MANY; i++) {
             writer.put("k" + i, "v");

@@ -99,7 +99,7 @@ final class ReplicationMutants {
                                         + " new io.grapevine.protocol.ReplicationMessage.Deaths(want.announcement.kills(),"
                                         + " io.grapevine.crdt.RemovalCause.OVERWRITTEN, 63));"),
                 Mutant.of("an announced entry that a peer does not know counts as dead", Nets.LARGE,
-                                "nothing is given up", "a key that nobody removed", "lost").from(161)
+                                "nothing is given up", "a key that nobody removed", "lost").from(4)
                         .edit(ENTRY_FETCHER, "each(unknown, dot -> retry(dot, false));",
                                 "each(unknown, dot -> Objects.requireNonNull(deltaReceiver).onItem(now, from,"
                                         + " new io.grapevine.protocol.ReplicationMessage.Deaths(List.of(dot),"

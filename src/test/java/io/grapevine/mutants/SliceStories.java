@@ -61,6 +61,8 @@ final class SliceStories {
 
     private static SimulatedCluster crowded(long seed) {
         SimulatedCluster cluster = new SimulatedCluster(seed, given -> SimulatedCluster.withMaxBytes(given, 3_000_000));
+        // Otherwise the changes travel in frames, which may hold more than a slice of the evictor.
+        cluster.syncWrites = false;
         Stage.formed(cluster, 2);
         fill(cluster.members.get(0), 23_000, VersionedEntry.FOREVER);
         watch(cluster, MOST_EVICTED);

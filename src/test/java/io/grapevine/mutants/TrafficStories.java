@@ -6,6 +6,7 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.tools.sim.SimulatedCluster;
@@ -30,7 +31,7 @@ final class TrafficStories {
         for (int i = 0; i < 200; i++) {
             cluster.members.get(i % 3).put("k" + i, "v");
         }
-        cluster.run(10 * SECOND);
+        cluster.run(FreshnessLease.IDLE_NANOS + 10 * SECOND);
         long exchanges = Stage.exchanges(cluster);
         long before = Stage.sentBytes(cluster);
         cluster.run(20 * SECOND);
@@ -45,6 +46,8 @@ final class TrafficStories {
      */
     static void wide(long seed) {
         SimulatedCluster cluster = Stage.formed(seed, WIDE);
+        // A write whose reply waits goes directly to each member.
+        cluster.syncWrites = false;
         cluster.run(10 * SECOND);
         long before = Stage.sentBytes(cluster);
         cluster.run(4 * SECOND);
@@ -73,9 +76,10 @@ final class TrafficStories {
         check(copies < (cluster.duplication > 0 ? 3.2 : 2.3), "copies", copies + " payloads per node");
     }
 
-    /** Up to 16 members, a write goes directly from the writer to each member. */
+    /** Up to 16 members, a write goes directly from the writer to each member, even if no reply waits. */
     static void straight(long seed) {
         SimulatedCluster cluster = Stage.formed(seed, 16);
+        cluster.syncWrites = false;
         cluster.run(5 * SECOND);
         for (int i = 0; i < 16; i++) {
             String key = "k" + i;

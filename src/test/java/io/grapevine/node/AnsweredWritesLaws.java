@@ -207,6 +207,7 @@ final class AnsweredWritesLaws {
                 writer.put("old" + i, new byte[800], VersionedEntry.FOREVER);
             }
             cluster.await("equal", 5 * SECOND, cluster::equal);
+            cluster.run(SECOND);
             cluster.minDelay = 10 * MILLI;
             cluster.maxDelay = 15 * MILLI;
             Member late = cluster.join("late");

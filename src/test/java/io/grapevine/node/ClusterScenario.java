@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -290,6 +291,7 @@ final class ClusterScenario {
     @Test
     void aWriteReachesFortyNodesByPushAnnounceAndPull() {
         SimulatedCluster cluster = ready(10, 40);
+        cluster.syncWrites = false;
         cluster.run(10 * SECOND);
         long before = cluster.members.stream().mapToLong(member -> member.sentBytes).sum();
         for (int i = 0; i < 20; i++) {
@@ -311,7 +313,7 @@ final class ClusterScenario {
             }
         }
         cluster.await("equal", 5 * SECOND, cluster::equal);
-        cluster.run(10 * SECOND);
+        cluster.run(FreshnessLease.IDLE_NANOS + 10 * SECOND);
         long before = cluster.members.get(0).sentBytes;
         cluster.run(60 * SECOND);
         assertThat((cluster.members.get(0).sentBytes - before) / 60).isLessThan(400);
@@ -479,7 +481,7 @@ final class ClusterScenario {
             cluster.members.get(i % 3).put("key-" + i, "value");
         }
         cluster.await("equal", 5 * SECOND, cluster::equal);
-        cluster.run(30 * SECOND);
+        cluster.run(FreshnessLease.IDLE_NANOS + 30 * SECOND);
         for (Member member : cluster.members) {
             long[] spent = new long[3];
             for (int minute = 0; minute < 3; minute++) {

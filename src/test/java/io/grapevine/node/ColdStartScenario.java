@@ -28,6 +28,7 @@ final class ColdStartScenario {
     void aNodeThatJoinsAClusterInUseIsReadyOnlyAfterItsWarmUp() {
         SimulatedCluster cluster = runningCluster();
         cluster.members.get(0).put("k", "v");
+        cluster.await("both have it", SECOND, cluster::equal);
         Member late = withWarmUp(cluster.join("late"));
         cluster.await("the warm-up is due", 15 * SECOND, () -> late.ready() || late.node().lifecycle().coldStart().phase() == ColdStart.Phase.WARMING_UP);
         cluster.run(5 * SECOND);

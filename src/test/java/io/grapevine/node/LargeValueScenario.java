@@ -45,6 +45,14 @@ final class LargeValueScenario {
         assertThat(many.allocatedBytes).as("%s for few", few).isLessThan(few.allocatedBytes + 50_000);
     }
 
+    /** With its first write, a node opens the connection by which it notices the end of its peer. */
+    private void openConnections() {
+        pair.run(3 * Pair.SECOND);
+        for (Side side : List.of(pair.first, pair.second)) {
+            change(side, "other", SetValue.EMPTY, (set, write) -> set.add(write, bytes("element")));
+        }
+    }
+
     private record Cost(int sentBytes, long allocatedBytes) {}
 
     /** What it takes to change a set of so many elements on both nodes. */
@@ -152,7 +160,7 @@ final class LargeValueScenario {
 
     @Test
     void changesAtTheSameTimeMeetWithoutFetchingTheValue() {
-        pair.run(3 * Pair.SECOND);
+        openConnections();
         change(pair.first, SortedSetValue.EMPTY, (set, write) -> {
             SortedSetValue many = set;
             for (int i = 0; i < 500; i++) {
@@ -181,7 +189,7 @@ final class LargeValueScenario {
     /** Values of few elements that are longer than a datagram: the copy from which a patch starts was just replaced by the peer, or by a third node's write. */
     @Test
     void changesOfLongTextsAtTheSameTimeMeetAtOnce() {
-        pair.run(3 * Pair.SECOND);
+        openConnections();
         change(pair.first, HashValue.EMPTY, (hash, write) -> {
             HashValue many = hash;
             for (int i = 0; i < 100; i++) {
@@ -207,6 +215,7 @@ final class LargeValueScenario {
 
     @Test
     void changesOfManyElementsShareDatagramsAsThoseOfFew() {
+        pair.second.syncWrites = false;
         pair.run(3 * Pair.SECOND);
         for (int elements : List.of(10, 1_000)) {
             change(pair.second, SetValue.EMPTY, (set, write) -> set.addAll(write, elements(0, elements)));
@@ -354,9 +363,11 @@ final class LargeValueScenario {
         V before = value(copies, empty);
         V after = change.apply(before, TypedCopies.beginWrite(side.node.map(), pair.now(), copies, before));
         if (after.isLarge()) {
-            side.node.typedWrites().put(pair.now(), side.key(key), after, VersionedEntry.FOREVER, true);
+            side.write(pair.now(), () -> side.node.typedWrites()
+                    .put(pair.now(), side.key(key), after, VersionedEntry.FOREVER, true));
         } else {
-            side.node.typedWrites().put(pair.now(), side.key(key), after, after.encode(), VersionedEntry.FOREVER, true);
+            side.write(pair.now(), () -> side.node.typedWrites()
+                    .put(pair.now(), side.key(key), after, after.encode(), VersionedEntry.FOREVER, true));
         }
     }
 

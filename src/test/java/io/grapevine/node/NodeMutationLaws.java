@@ -17,6 +17,7 @@ import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.testkit.Fuzz;
 import io.grapevine.testkit.Mutator;
 import io.grapevine.testkit.TestSize;
+import io.grapevine.tools.sim.SimulatedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -40,7 +41,8 @@ final class NodeMutationLaws {
      */
     private static final long QUIET_NANOS = 300 * Pair.SECOND;
 
-    private static final EnvelopeCodec CODEC = new EnvelopeCodec("pair", new ClusterKey(Pair.SECRET));
+    private static final EnvelopeCodec CODEC =
+            new EnvelopeCodec(SimulatedNodes.CLUSTER, new ClusterKey(SimulatedNodes.CLUSTER));
 
     /** Bytes with a wrong MAC change nothing but counters, and get a rejection at most. */
     @Test
@@ -229,11 +231,12 @@ final class NodeMutationLaws {
             String key = "k" + random.nextInt(50);
             int style = random.nextInt(12);
             if (style == 0) {
-                side.node.writes().remove(pair.now(), side.key(key));
+                side.write(pair.now(), () -> side.node.writes().remove(pair.now(), side.key(key)));
             } else {
                 long left = style < 3 ? 1 + random.nextLong(2 * Pair.SECOND) : VersionedEntry.FOREVER;
                 byte[] value = new byte[style == 4 ? 1_000 + random.nextInt(5_000) : random.nextInt(60)];
-                side.node.writes().put(pair.now(), side.key(key), "text/plain", value, left);
+                side.write(pair.now(), () -> side.node.writes()
+                        .put(pair.now(), side.key(key), "text/plain", value, left));
             }
             pair.pump();
         }

@@ -2,7 +2,9 @@ package io.grapevine.node;
 
 import io.grapevine.base.Address;
 import io.grapevine.base.Now;
+import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.Key;
+import io.grapevine.tools.sim.SimulatedNodes;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -19,7 +21,6 @@ final class Pair {
 
     static final long MILLI = 1_000_000L;
     static final long SECOND = 1_000_000_000L;
-    static final String SECRET = "secret";
     private static final int MAX_DELIVERIES = 20_000;
 
     /** Gets all bytes for the first node before the node does. */
@@ -32,6 +33,8 @@ final class Pair {
     static final class Side {
         final Address address;
         final Node node;
+        /** {@code cache.syncWrites}. */
+        boolean syncWrites = true;
         private final Map<Long, Long> streams = new LinkedHashMap<>();
         private final ArrayDeque<Datagram> datagrams = new ArrayDeque<>();
         private final ArrayDeque<StreamCommand> commands = new ArrayDeque<>();
@@ -39,12 +42,18 @@ final class Pair {
 
         private Side(int number, Now now, long seed) {
             address = new Address("10.0.0." + number, 7946);
-            node = new Node(new NodeSettings("n" + number, "pair", SECRET, address, "10.0.0." + number + ":80", true, 200 * MILLI,
-                    3, SECOND, SECOND / 2, 2 * SECOND, 300_000, 1_200, 4L << 20), new SplittableRandom(seed), now);
+            NodeSettings settings = SimulatedNodes.settings("n" + number, address, 4L << 20);
+            node = SimulatedNodes.create(settings, new SplittableRandom(seed), now);
+        }
+
+        /** Runs a client's writes. */
+        void write(Now now, Runnable writes) {
+            SimulatedNodes.call(node, now, syncWrites ? new SyncWait() : null, (sameNode, sameTime) -> writes.run());
         }
 
         /** Collects the node's queued output, so that its next output is an answer. */
         private void listen(Now now) {
+            SimulatedNodes.afterInput(node, now);
             for (Datagram next = node.pollDatagram(now); next != null; next = node.pollDatagram(now)) {
                 datagrams.add(next);
             }

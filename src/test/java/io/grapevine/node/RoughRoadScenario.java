@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.testkit.Slow;
+import io.grapevine.tools.sim.LeaseBudget;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.util.SplittableRandom;
@@ -41,6 +42,7 @@ final class RoughRoadScenario {
     @ValueSource(ints = {2, 3})
     void exchangesFinishUnderWritesOnASlowNetwork(int count) {
         SimulatedCluster cluster = ready(52, count);
+        cluster.syncWrites = false;
         cluster.minDelay = 45 * MILLI;
         cluster.maxDelay = 55 * MILLI;
         cluster.loss = 0.1;
@@ -84,7 +86,7 @@ final class RoughRoadScenario {
         }
         cluster.await("all everywhere", 10 * SECOND, cluster::equal);
         double copies = (cluster.members.stream().mapToLong(member -> member.sentBytes).sum() - before) / (600.0 * 2 * 1_004);
-        assertThat(copies).isLessThan(1.55);
+        assertThat(copies).isLessThan(1.55 + LeaseBudget.copies(3, 20 * 1_004, 0));
     }
 
     @Test

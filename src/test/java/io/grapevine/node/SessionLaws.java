@@ -226,6 +226,9 @@ final class SessionLaws {
     @Test
     void aRemoveIsNotFollowedByAnOlderEntryThatANodeStillShows() {
         List<Member> members = formed(3);
+        // A node that asks for a lease would catch up before the session makes it.
+        cluster.syncWrites = false;
+        cluster.run(5 * SECOND);
         Member writer = members.get(0);
         Member remover = members.get(1);
         Member behind = members.get(2);

@@ -35,12 +35,13 @@ abstract class SharedSession {
     }
 
     void put(Side side, long later, String value) {
-        side.node.writes().put(later(later), side.key(KEY), "", value.getBytes(StandardCharsets.UTF_8), VersionedEntry.FOREVER);
+        side.write(later(later), () -> side.node.writes()
+                .put(later(later), side.key(KEY), "", value.getBytes(StandardCharsets.UTF_8), VersionedEntry.FOREVER));
     }
 
     void touch(Side side, long later, long ttl) {
         Entry entry = requireNonNull(side.node.map().peek(side.key(KEY), later(later).nanos()));
-        setTtl(side.node, later(later), entry, ttl);
+        side.write(later(later), () -> setTtl(side.node, later(later), entry, ttl));
     }
 
     /** How the test changes a ttl. */
@@ -86,7 +87,7 @@ abstract class SharedSession {
     void aPutAfterAnotherTtlSurvivesTheRemoval() {
         touch(other, 0, 100 * SECOND);
         put(other, 0, "new");
-        one.node.writes().remove(pair.now(), one.key(KEY));
+        one.write(pair.now(), () -> one.node.writes().remove(pair.now(), one.key(KEY)));
         expectOnBoth("new");
     }
 }

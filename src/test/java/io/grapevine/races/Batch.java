@@ -72,6 +72,8 @@ final class Batch {
     }
 
     private void start() {
+        // A request at an idle node would wait for a lease, and so miss its time in the story.
+        List.of(A, B, C).forEach(cluster::keepLease);
         boolean lags = expiry == Expiry.EXPIRED_AT_A;
         cluster.setLatency(lags ? LAG_NANOS : RaceCluster.LATENCY_NANOS);
         for (int position = 0; position < Story.FIRST_STEP; position++) {

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -43,6 +45,7 @@ final class Client {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final ByteKeyCache cache;
+    private final Consumer<BooleanSupplier> runUntil;
     /** Provides the event loop of the connection. */
     private final EmbeddedChannel loop = new EmbeddedChannel();
 
@@ -51,12 +54,15 @@ final class Client {
     /** Most values are read many times, so each text is parsed once. */
     private final Map<String, String> contents = new HashMap<>();
 
-    Client(NodeDriver driver) {
-        // Replies must not wait for peers, because the links are cut during a race.
+    /** @param runUntil runs the cluster while a request waits, as for a lease */
+    Client(NodeDriver driver, Consumer<BooleanSupplier> runUntil) {
+        this.runUntil = runUntil;
+        // Replies to Redis commands must not wait for peers, because the links are cut during a race.
         cache = new ByteKeyCache(driver, new CacheSettings(1 << 20, 1 << 20, WriteOptions.FOREVER, false));
     }
 
     void send(String key, Request request, int position, long ttlNanos) {
+        runUntil.accept(() -> !cache.router().staleChanges().mustWait());
         long amount = request.amount(position);
         String wire = request.wire();
         if (wire.contains("$m")) {
@@ -160,8 +166,11 @@ final class Client {
             text.append('$').append(word.length()).append("\r\n").append(word).append("\r\n");
         }
         connection.writeInbound(Unpooled.wrappedBuffer(text.toString().getBytes(UTF_8)));
-        loop.runPendingTasks();
-        ByteBuf reply = Objects.requireNonNull(connection.readOutbound(), "the command has no reply");
+        runUntil.accept(() -> {
+            loop.runPendingTasks();
+            return !connection.outboundMessages().isEmpty();
+        });
+        ByteBuf reply = connection.readOutbound();
         try {
             return ServerReply.read(ByteBufUtil.getBytes(reply));
         } finally {

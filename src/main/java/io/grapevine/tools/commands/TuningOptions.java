@@ -36,6 +36,7 @@ final class TuningOptions {
                 gossipInterval == null ? base.gossipIntervalNanos() : gossipInterval,
                 probeInterval == null ? base.probeIntervalNanos() : probeInterval,
                 probeTimeout == null ? base.probeTimeoutNanos() : probeTimeout,
-                maxBytes == null ? base.maxBytes() : maxBytes);
+                maxBytes == null ? base.maxBytes() : maxBytes,
+                Tuning.DEFAULT.syncWrites());
     }
 }

@@ -17,7 +17,7 @@ public final class Chaos {
         SplittableRandom random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 1);
         int nodes = MIN_NODES + random.nextInt(MAX_NODES - MIN_NODES + 1);
         Scenario usual = new Scenario(nodes, (4 + random.nextInt(8)) * SECOND, 120 * SECOND, links(random), faults(random),
-                clocks(random), load(random), tuning(random), Limits.NONE);
+                clocks(random), load(random), tuning(random).withSyncWrites(seed % 5 != 0), Limits.NONE);
         Scenario unusual = usual.with(mishaps(random, new SplittableRandom(seed)));
         return switch (random.nextInt(6)) {
             case 0 -> unusual.with(bulk(usual.load(), random));
@@ -46,8 +46,7 @@ public final class Chaos {
 
     /** So little memory that entries are evicted. */
     private static Tuning tight(Tuning tuning, SplittableRandom random) {
-        return new Tuning(tuning.maxDatagramBytes(), tuning.fanout(), tuning.gossipIntervalNanos(),
-                tuning.probeIntervalNanos(), tuning.probeTimeoutNanos(), (60 + random.nextInt(100)) << 10);
+        return tuning.withMaxBytes((60 + random.nextInt(100)) << 10);
     }
 
     private static LinkConditions links(SplittableRandom random) {
@@ -81,6 +80,6 @@ public final class Chaos {
         Tuning usual = Tuning.DEFAULT;
         int datagram = random.nextInt(3) == 0 ? 512 + random.nextInt(888) : usual.maxDatagramBytes();
         return new Tuning(datagram, usual.fanout(), usual.gossipIntervalNanos(), usual.probeIntervalNanos(),
-                usual.probeTimeoutNanos(), usual.maxBytes());
+                usual.probeTimeoutNanos(), usual.maxBytes(), usual.syncWrites());
     }
 }

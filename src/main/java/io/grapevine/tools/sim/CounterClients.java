@@ -169,7 +169,7 @@ final class CounterClients {
             counters.add(counter);
         }
         Counter chosen = counter;
-        cluster.input(run, null, 0, (node, now) -> increment(node, now, chosen));
+        cluster.request(run, (node, now) -> increment(node, now, chosen));
     }
 
     private void increment(Node node, Now now, Counter counter) {

@@ -225,7 +225,7 @@ final class Nemesis {
 
     /** Restarts a host with a wrong clock. Seeds are spared, because the first nodes decide which clock is right. */
     private void wrongClock(Host host) {
-        long off = SimulatedHosts.MAX_CLOCK_DRIFT_MILLIS + WRONG_MILLIS + random.nextLong(WRONG_MILLIS);
+        long off = SimulatedNodes.MAX_CLOCK_DRIFT_MILLIS + WRONG_MILLIS + random.nextLong(WRONG_MILLIS);
         boolean ahead = random.nextBoolean();
         if (host.index < SimulatedHosts.SEEDS || host.run == null) {
             return;

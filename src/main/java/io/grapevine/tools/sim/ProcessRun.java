@@ -27,6 +27,9 @@ final class ProcessRun {
     /** Entries of the snapshot that did not fit into memory. */
     long roomless;
 
+    /** The requests whose replies still wait for the peers. */
+    int heldReplyCount;
+
     long sentBytes;
     long streamBytes;
 

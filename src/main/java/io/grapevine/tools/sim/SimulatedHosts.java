@@ -1,7 +1,6 @@
 package io.grapevine.tools.sim;
 
 import io.grapevine.base.Address;
-import io.grapevine.base.Keyring;
 import io.grapevine.base.Now;
 import io.grapevine.membership.RecordInterner;
 import io.grapevine.node.Datagram;
@@ -11,6 +10,7 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -27,11 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedHosts implements Connections.Receiver {
 
-    static final String SECRET = "sim";
+    static final String SECRET = SimulatedNodes.CLUSTER;
     /** The first three hosts are the seeds of all nodes. */
     static final int SEEDS = 3;
-    static final long JOIN_TIMEOUT_NANOS = 10_000_000_000L;
-    static final long MAX_CLOCK_DRIFT_MILLIS = 300_000;
     /** How long it takes at most until a host learns that a seed's name has a new address. */
     private static final long RESOLVE_NANOS = 5_000_000_000L;
     private static final long BOOTED_NANOS = 5_000_000_000L;
@@ -139,7 +137,8 @@ final class SimulatedHosts implements Connections.Receiver {
         double share = scenario.mishaps().previousRelease();
         // A source of its own leaves the other random choices of a seed as they are.
         boolean isPrevious = share > 0 && new SplittableRandom(runCount).nextDouble() < share;
-        Node node = new Node(isPrevious ? settings.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE) : settings, random.split(), sharing::share, now);
+        NodeSettings announced = isPrevious ? settings.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE) : settings;
+        Node node = SimulatedNodes.create(announced, random.split(), sharing::share, now);
         ProcessRun run = new ProcessRun(++runCount, host, node, nanos());
         host.run = run;
         if (host.disk != null) {
@@ -164,10 +163,8 @@ final class SimulatedHosts implements Connections.Receiver {
     }
 
     private NodeSettings settings(Host host) {
-        Tuning tuning = scenario.tuning();
-        return new NodeSettings(host.name, SECRET, Keyring.of(SECRET), scenario.regions().labelsOf(host), host.address, host.address.host() + ":8001", true,
-                tuning.gossipIntervalNanos(), tuning.fanout(), tuning.probeIntervalNanos(), tuning.probeTimeoutNanos(),
-                JOIN_TIMEOUT_NANOS, MAX_CLOCK_DRIFT_MILLIS, tuning.maxDatagramBytes(), tuning.maxBytes());
+        return SimulatedNodes.settings(host.name, host.address, scenario.regions().labelsOf(host), scenario.tuning(),
+                SimulatedNodes.JOIN_TIMEOUT_NANOS);
     }
 
     private List<Address> seeds() {
@@ -254,7 +251,19 @@ final class SimulatedHosts implements Connections.Receiver {
     /** Runs a client's write on a node. */
     void write(ProcessRun run, int key, Write write) {
         observer.beforeWrite(run, key);
-        input(run, null, 0, (n, now) -> write.at(n, now, n.map().key(keyBytes(key))));
+        request(run, (n, now) -> write.at(n, now, n.map().key(keyBytes(key))));
+    }
+
+    /** Runs a client's request. The node keeps a lease for it, and holds its reply until the peers have its writes. */
+    void request(ProcessRun run, BiConsumer<Node, Now> writes) {
+        SyncWait reply = scenario.tuning().syncWrites() ? new SyncWait() : null;
+        input(run, null, 0, (node, now) -> {
+            node.staleness().onRequest(now);
+            SimulatedNodes.call(node, now, reply, writes);
+        });
+        if (reply != null && reply.whenDone(() -> run.heldReplyCount--)) {
+            run.heldReplyCount++;
+        }
     }
 
     /** A put or a remove, as a client calls it. */
@@ -347,6 +356,7 @@ final class SimulatedHosts implements Connections.Receiver {
         Now now = run.host.at(nanos());
         try {
             input.accept(run.node, now);
+            SimulatedNodes.afterInput(run.node, now);
             poll(run, now);
         } catch (ViolatedException e) {
             throw e;

@@ -1,5 +1,6 @@
 package io.grapevine.tools.sim;
 
+import io.grapevine.lease.FreshnessLease;
 import io.grapevine.node.Datagram;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
@@ -131,8 +132,19 @@ public final class Simulation implements ClusterObserver {
         traffic.endWrites(clients.payloadBytes, clients.puts + clients.removes);
         runFor(QUIET_NANOS);
         awaitExpiries();
+        checkReplies();
         if (scenario.limits().maxIdleBytesPerSecond() < Double.POSITIVE_INFINITY) {
+            // A node renews its lease for so long after its last request.
+            runFor(FreshnessLease.IDLE_NANOS);
             runIdle(becomesIdleNanos() + IDLE_NANOS);
+        }
+    }
+
+    private void checkReplies() {
+        for (ProcessRun run : cluster.running()) {
+            if (run.heldReplyCount > 0) {
+                throw cluster.violated("every write gets a reply", run + " still holds " + run.heldReplyCount);
+            }
         }
     }
 

@@ -10,8 +10,8 @@ import java.util.Map;
  * Measures the traffic while clients write, and while the cluster is idle.
  *
  * <p>The number of copies is what all nodes sent from the first write until all were equal, by datagram and by stream,
- * divided by the bytes of keys and values put and by the nodes that lacked them. Probes, acknowledgements and headers are
- * included.
+ * divided by the bytes of keys and values put and by the nodes that lacked them. Probes, leases, acknowledgements and
+ * headers are included.
  */
 final class Traffic {
 

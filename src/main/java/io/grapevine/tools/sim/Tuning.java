@@ -12,6 +12,7 @@ import io.grapevine.membership.MembershipSettings;
  * @param probeIntervalNanos {@code gossip.probeInterval}
  * @param probeTimeoutNanos {@code gossip.probeTimeout}
  * @param maxBytes {@code cache.maxBytes}
+ * @param syncWrites {@code cache.syncWrites}
  */
 public record Tuning(
         int maxDatagramBytes,
@@ -19,11 +20,12 @@ public record Tuning(
         long gossipIntervalNanos,
         long probeIntervalNanos,
         long probeTimeoutNanos,
-        long maxBytes) {
+        long maxBytes,
+        boolean syncWrites) {
 
     /** The defaults of a node's config. */
     public static final Tuning DEFAULT =
-            new Tuning(1_200, 3, 200_000_000L, 1_000_000_000L, 500_000_000L, 256L << 20);
+            new Tuning(1_200, 3, 200_000_000L, 1_000_000_000L, 500_000_000L, 256L << 20, true);
 
     public Tuning {
         Check.between("maxDatagramBytes", maxDatagramBytes, 512, 1_400);
@@ -35,6 +37,16 @@ public record Tuning(
                 ScenarioDurations.format(MembershipSettings.LEAST_INTERVAL_NANOS) + " to less than the probe interval, which is "
                         + ScenarioDurations.format(probeIntervalNanos));
         Check.that(maxBytes > 0, "maxBytes", maxBytes, "at least 1");
+    }
+
+    public Tuning withMaxBytes(long bytes) {
+        return new Tuning(maxDatagramBytes, fanout, gossipIntervalNanos, probeIntervalNanos, probeTimeoutNanos, bytes,
+                syncWrites);
+    }
+
+    Tuning withSyncWrites(boolean waits) {
+        return new Tuning(maxDatagramBytes, fanout, gossipIntervalNanos, probeIntervalNanos, probeTimeoutNanos,
+                maxBytes, waits);
     }
 
     private static void interval(String name, long nanos) {

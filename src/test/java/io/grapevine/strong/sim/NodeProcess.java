@@ -4,7 +4,6 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.access.ClientCounts;
-import io.grapevine.base.Keyring;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.admin.Cluster;
@@ -19,7 +18,6 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.atomic.Outcome;
 import io.grapevine.node.strong.StrongEntries;
-import io.grapevine.node.strong.StrongNode;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
@@ -32,6 +30,9 @@ import io.grapevine.strong.StrongService;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.log.RaftLogSettings;
 import io.grapevine.strong.state.StateScan;
+import io.grapevine.testkit.SimulatedDrivers;
+import io.grapevine.tools.sim.SimulatedNodes;
+import io.grapevine.tools.sim.Tuning;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -44,7 +45,7 @@ import java.util.zip.CRC32C;
 /** One run of a node's process. It assembles, starts and stops the shipped parts in the order of {@code GrapevineNode}. */
 final class NodeProcess {
 
-    private static final String CLUSTER_NAME = "sim";
+    private static final String CLUSTER_NAME = SimulatedNodes.CLUSTER;
     private static final CacheSettings CACHE = new CacheSettings(1 << 20, VersionedEntry.FOREVER);
     private static final long CLIENT_DRAIN_NANOS = 1_500 * MILLI;
     private static final long DRAIN_NANOS = 10 * SECOND;
@@ -87,7 +88,7 @@ final class NodeProcess {
         StrongSettings strongSettings = new StrongSettings(machine.prefixes, voters, cluster.quorumPolicy, cluster.eviction, cluster.compactionInterval, cluster.initialNodes,
                 cluster.isStatefulSet ? 1 : cluster.seeds.size(), cluster.isStatefulSet ? cluster.machines.get(0).name : "");
         long traits = strongSettings.traits() | (voters.contains(machine.name) ? MemberTraits.NAMED_VOTER : 0);
-        this.driver = new NodeDriver(StrongNode.attach(new Node(settings().withServices(traits), simulator.random.split(), clock.now())), clock);
+        this.driver = SimulatedDrivers.create(settings().withServices(traits), simulator.random.split(), clock);
         this.gossip = new GossipPort(cluster, this, driver);
         this.injector = new FailureInjector(simulator, name);
         this.strong = new StrongService(driver, strongSettings, injector.wrap(simulator.random.split()));
@@ -98,12 +99,11 @@ final class NodeProcess {
         StrongKeys.of(cache).setService(strong);
         this.redis = new SocketlessPort(new RedisService(cache, new Cluster(driver, true), "1.0.0", null, new ClientCounts()), eventLoops);
         driver.addEventListener(this::onEvent);
-        driver.trackStaleness();
     }
 
     private NodeSettings settings() {
-        return new NodeSettings(machine.name, CLUSTER_NAME, Keyring.of(CLUSTER_NAME), machine.labels, machine.address, machine.address.host() + ":8001", true,
-                200 * MILLI, 3, SECOND, 500 * MILLI, cluster.joinTimeoutNanos, 300_000, 1_200, cluster.cacheBytes)
+        Tuning tuning = Tuning.DEFAULT.withMaxBytes(cluster.cacheBytes);
+        return SimulatedNodes.settings(machine.name, machine.address, machine.labels, tuning, cluster.joinTimeoutNanos)
                 .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
                 .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1));
     }

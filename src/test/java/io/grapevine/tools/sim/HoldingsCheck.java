@@ -28,10 +28,11 @@ final class HoldingsCheck implements Consumer<Node> {
             "ReplyWaits.unlisted", "Resync.agreedNanos", "Resync.brokenOffBefore",
             "Grantor.holders", "Grants.byName", "Holder.current", "Holder.permitted", "LeaseGroup.peers",
             "LeaseRequests.endedUntilNanos", "Seats.rows",
+            "CopyQuery.among", "CopyQuery.holders", "CopyQuery.answered",
             "DotSet.byOrigin", "DrainCheck.held", "EntryFetcher.nextStreams", "EntryFetcher.streams",
             "EvictionOwners.owners", "FailureDetector.order", "MemberTable.byOrigin", "MemberTable.gone",
             "MemberTable.live", "MemberTable.liveByAddress", "MemberTable.liveByName", "PeerTable.byOrigin",
-            "PeerTable.differing", "PeerConnections.open", "PeerTable.ringNeighbours", "PeerTable.list", "PeerTable.everybody",
+            "PeerTable.differing", "PeerTable.ringNeighbours", "PeerTable.list", "PeerTable.everybody",
             "Regions.compared", "Regions.near", "Regions.nearAndCompared", "Regions.relays", "Regions.ringNeighbours", "Suspicions.running");
 
     /**
@@ -60,9 +61,16 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("DatagramTunnels.opened", 32),
             Map.entry("DeltaFiller.parts", 1_024),
             Map.entry("ChangeBuffer.withheld", 2_048),
+            Map.entry("PendingMoves.replaced", 2_048),
+            Map.entry("PendingMoves.unsettled", 2_048),
             Map.entry("PendingMoves.sources", 2_048),
             Map.entry("Source.moves", 2_048),
             Map.entry("Walk.sentTargets", 2_048),
+            Map.entry("StepWrites.removed", 257),
+            Map.entry("UnchangedKeys.keys", 0),
+            Map.entry("Walk.splitGroup", 2_048),
+            Map.entry("Frames.sentTargets", 2_048),
+            Map.entry("Frames.nextFrames", 2_048 + 1),
             Map.entry("FramePool.slots", 16),
             Map.entry("FetchedEntries.asked", 4_096),
             Map.entry("EndedValues.touches", 1_024),
@@ -177,7 +185,9 @@ final class HoldingsCheck implements Consumer<Node> {
 
     private void check(String name, int size) {
         seen.add(name);
-        if (!BYTES.contains(name)) {
+        if (name.equals("PeerConnections.open")) {
+            assertThat(size).as("a connection and a watch for each peer").isLessThanOrEqualTo(2 * processes.size());
+        } else if (!BYTES.contains(name)) {
             Integer bound = PROCESSES.contains(name) ? Integer.valueOf(processes.size()) : MOST.get(name);
             assertThat(bound).as("%s has no bound here", name).isNotNull();
             assertThat(size).as(name).isLessThanOrEqualTo(bound);

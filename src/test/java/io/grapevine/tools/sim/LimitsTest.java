@@ -28,7 +28,8 @@ final class LimitsTest {
     @Test
     void aPayloadCrossesTheWireAboutOnce() {
         assertThat(violated(WRITES, new Limits(Long.MAX_VALUE, 1, ANY))).isEqualTo("a payload crosses the wire about once");
-        assertThat(violated(WRITES, new Limits(Long.MAX_VALUE, 1.3, ANY))).isNull();
+        double copies = 1.3 + LeaseBudget.copies(4, 50_000, 0);
+        assertThat(violated(WRITES, new Limits(Long.MAX_VALUE, copies, ANY))).isNull();
     }
 
     @Test

@@ -89,8 +89,7 @@ final class RareFaultsScenario {
     @Test
     void aMemoryLimitEvictsEntriesOnAllNodes() {
         Tuning usual = Tuning.DEFAULT;
-        Tuning tight = new Tuning(usual.maxDatagramBytes(), usual.fanout(), usual.gossipIntervalNanos(),
-                usual.probeIntervalNanos(), usual.probeTimeoutNanos(), 100 << 10);
+        Tuning tight = usual.withMaxBytes(100 << 10);
         holds(4, BULK, NONE, calm().with(tight));
     }
 }

@@ -41,7 +41,7 @@ final class RunStatsScenario {
         int members = TestSize.atMost(48, size);
         Scenario calm = Scenario.calm(members, 2 * SECOND).with(puts(50));
         RunStats figures = run(calm);
-        assertThat(figures.copies()).isBetween(1.0, copies);
+        assertThat(figures.copies()).isBetween(1.0, copies + LeaseBudget.copies(members, 50_000, 0));
         assertThat(figures.spread().count()).isGreaterThan(20);
         assertThat(figures.hops().p99()).isPositive();
         // The p99 is a whole number, and one run of five has one more. When the spreading gets worse, all have.
@@ -52,7 +52,8 @@ final class RunStatsScenario {
     /** At a loss of 30 %, each datagram has to be sent 1.43 times on average, and acknowledgements get lost as well. */
     @ParameterizedTest
     @CsvSource({"3, 0.05, 1.35, 100", "16, 0.05, 1.35, 150", "32, 0.05, 1.75, 200", "3, 0.3, 2, 500", "16, 0.3, 2, 500", "32, 0.3, 2.3, 2000"})
-    void lossCostsFewRoundsAndLittleTime(int members, double loss, double copies, long millis) {
+    void lossCostsFewRoundsAndLittleTime(int members, double loss, double copiesOfWrites, long millis) {
+        double copies = copiesOfWrites + LeaseBudget.copies(members, 40_000, loss);
         Scenario lossy = Scenario.calm(members, 4 * SECOND).with(puts(40)).with(LinkConditions.LAN.withLoss(loss));
         RunStats figures = run(lossy, 1);
         // A single run can be an outlier, so an excess has to show in the median of three.
@@ -74,7 +75,7 @@ final class RunStatsScenario {
     @ParameterizedTest
     @ValueSource(ints = {3, 16, 128})
     void anIdleNodeSendsLittleWhateverTheSize(int members) {
-        assertThat(run(Scenario.calm(members, 20 * SECOND)).idleBytesPerSecond().max()).isBetween(50L, 500L);
+        assertThat(run(Scenario.calm(members, 30 * SECOND)).idleBytesPerSecond().max()).isBetween(50L, 500L);
     }
 
     @ParameterizedTest

@@ -89,11 +89,7 @@ public final class SimulatedCluster {
         /** Runs one client request, and returns what its reply waits for. The node must not be paused. */
         public SyncWait request(BiConsumer<Node, Now> writes) {
             SyncWait reply = new SyncWait();
-            input((node, now) -> {
-                node.writes().beginCall(reply);
-                writes.accept(node, now);
-                node.writes().endCall();
-            });
+            call(reply, writes);
             return reply;
         }
 
@@ -120,7 +116,12 @@ public final class SimulatedCluster {
 
         /** Passes an input to the node, and sends what it answers. A process that is paused gets it later. */
         public void input(BiConsumer<Node, Now> input) {
-            cluster().whenAwake(run, awake -> cluster.input(awake, null, 0, input));
+            call(syncWrites ? new SyncWait() : null, input);
+        }
+
+        private void call(@Nullable SyncWait reply, BiConsumer<Node, Now> action) {
+            cluster().whenAwake(run, awake ->
+                    cluster.input(awake, null, 0, (node, now) -> SimulatedNodes.call(node, now, reply, action)));
         }
 
         public void crash() {
@@ -205,6 +206,8 @@ public final class SimulatedCluster {
     private final QueueBoundsCheck bounds;
     private final Trace trace = new Trace();
     private final UnaryOperator<NodeSettings> settings;
+    /** {@code cache.syncWrites}. The reply to a {@link Member#request} waits in any case. */
+    public boolean syncWrites = true;
     public double loss;
     public double duplication;
     public long minDelay = LinkConditions.LAN.minDelayNanos();
@@ -234,8 +237,7 @@ public final class SimulatedCluster {
     }
 
     public static NodeSettings settings(String name, Address address) {
-        return new NodeSettings(name, SimulatedHosts.SECRET, SimulatedHosts.SECRET, address, address.host() + ":1", true, 200 * MILLI, 3,
-                SECOND, 500 * MILLI, SimulatedHosts.JOIN_TIMEOUT_NANOS, SimulatedHosts.MAX_CLOCK_DRIFT_MILLIS, 1_200, 64L << 20);
+        return SimulatedNodes.settings(name, address, 64L << 20);
     }
 
     /** @return {@code settings} with another {@code maxBytes} */
