@@ -85,19 +85,24 @@ final class TtlMerge {
     }
 
     private static boolean takesTouch(ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
-        boolean sharesTtl = id.isSameValue(otherId) || id.isEditOf(otherId) || isKeptFrom(id, own, otherId);
-        return sharesTtl && theirs.overrides(own, id);
+        return theirs.overrides(own, id) && (id.isSameValue(otherId) || isKeptFrom(id, own, otherId, theirs));
     }
 
-    /** A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. */
-    private static boolean isKeptFrom(ValueId id, Ttl own, ValueId source) {
-        if (!id.isExclusive() || !Ttl.isInherited(id.began(), own.touch()) || source.began() >= id.began()) {
+    /**
+     * A TTL that is older than its value was kept by a put, so the touches of the overwritten value apply too. The rank
+     * of a stale node's edit does not tell when it was written. Where that leaves a doubt, only a renewal applies.
+     */
+    private static boolean isKeptFrom(ValueId id, Ttl own, ValueId source, Ttl theirs) {
+        boolean isRenewal = Deadlines.later(own.deadlineNanos(), theirs.deadlineNanos()) == theirs.deadlineNanos();
+        boolean isKept = Ttl.isInherited(id.began(), own.touch()) || isRenewal && id.isEditOf(source);
+        if (!id.isExclusive() || !isKept || source.began() >= id.began()) {
             return false;
         }
         boolean isTooNew = source.isBackdatedBefore(id) || source.isBackdated() && source.firstCreated() > own.touch();
         // A first TTL dates from the write that began its value, give or take the rounding of its id.
         boolean isTooOld = HybridClock.isFirstTtl(own.touch())
                 && HybridClock.millis(own.touch()) > HybridClock.millis(source.existsSince()) + 1;
-        return !isTooNew && !isTooOld;
+        boolean mayBeEdit = source.isExclusive() && source.created() != source.began();
+        return !isTooNew && (!isTooOld || isRenewal && mayBeEdit);
     }
 }

@@ -76,6 +76,7 @@ final class MergedOperatorLaws {
     @CsvSource({
         "14100073, an addition beside the correction of a removed counter brought its amounts back",
         "11100231, the model allowed a joining node no clock skew for the deadline of a hash field",
+        "21100309, a stale edit with its own TTL took that of a patch which it had overwritten",
         "771, the model missed that an element keeps the TTL of its removed collection",
         "1344, a tunnel delivered a write after a partition with the TTL from before",
         "933, two concurrent touches had the same timestamp",
