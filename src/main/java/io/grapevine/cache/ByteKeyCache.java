@@ -313,10 +313,7 @@ public final class ByteKeyCache {
         return Inspection.begin(this, key(key), KeyText.ofAddress(key));
     }
 
-    /**
-     * How long a network interface has to delay its answers to writes, so that the other nodes can keep up: at most 250 ms, and
-     * mostly 0.
-     */
+    /** How long a writer should pause, so that the other nodes can keep up: at most 250 ms, and mostly 0. */
     public long writeDelayNanos() {
         return driver.writeDelayNanos();
     }

@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import io.grapevine.base.Now;
 import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.crdt.Entry;
+import io.grapevine.driver.WritePressure;
 import io.grapevine.node.Node;
 import io.grapevine.store.order.KeyScan;
 import java.util.ArrayList;
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes every entry that this node shows under a prefix, in one database or in all. */
 public final class PrefixRemoval extends Scan {
+
+    /** The peers acknowledge more than one slice in this time, so the writes of other clients get their turn. */
+    private static final long FULL_WINDOW_PAUSE_NANOS = 20_000_000;
 
     private final ByteKeyCache cache;
     private final int database;
@@ -55,7 +59,8 @@ public final class PrefixRemoval extends Scan {
     /** Longer while other nodes cannot keep up with what is written here, as for all writes. */
     @Override
     public long pauseNanos() {
-        return Math.max(PAUSE_NANOS, cache.writeDelayNanos());
+        boolean isWindowFull = WritePressure.of(cache.driver()).isWindowFull();
+        return Math.max(isWindowFull ? FULL_WINDOW_PAUSE_NANOS : PAUSE_NANOS, cache.writeDelayNanos());
     }
 
     @Override

@@ -44,6 +44,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     private final CoreFailures failures;
     private final EventQueue events;
     private final StalenessView staleness;
+    private final WritePressure pressure = new WritePressure();
 
     private volatile DatagramTransport datagrams = NoTransport.DATAGRAMS;
     private volatile StreamTransport streams = NoTransport.STREAMS;
@@ -57,7 +58,6 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     private boolean unfinished;
     private volatile long epoch;
     private volatile long latestNanos;
-    private volatile long writeDelayNanos;
     private volatile boolean ended;
     /** Not static, because a thread may serve several nodes. */
     @SuppressWarnings("ThreadLocalUsage")
@@ -174,7 +174,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
                 node.writes().endCall();
                 thread.reportCount += node.replication().writes().reportCount();
                 if (node.replication().counters().ownChanges() != changesBefore) {
-                    thread.onWritten(now.nanos());
+                    thread.onWritten();
                 }
                 node.map().observers().flush(now);
                 leave(now, false);
@@ -258,9 +258,13 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         return lock.hasQueuedThreads();
     }
 
-    /** For how long to hold back answers to writes, as of the last input. */
+    /** How long a writer should pause so that the peers can keep up, as of the last input. */
     public long writeDelayNanos() {
-        return writeDelayNanos;
+        return pressure.backlogDelayNanos();
+    }
+
+    WritePressure pressure() {
+        return pressure;
     }
 
     /** Starts to keep {@link #staleness} up to date. To be called before the node serves clients. */
@@ -428,6 +432,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
                 counters.datagramsDiscarded.add(arrivals.size());
                 return;
             }
+            pauseDetector.onWork(now.nanos());
             callTime = now;
             for (ReceivedDatagram arrival : arrivals) {
                 try {
@@ -535,10 +540,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
             node.advanceLease(now);
             poll(now);
             staleness.update(now, pauseDetector.pauseNanos());
-            long delayNanos = node.replication().writes().writeDelayNanos(now);
-            if (delayNanos != writeDelayNanos) {
-                writeDelayNanos = delayNanos;
-            }
+            pressure.update(now, node.replication().writes());
         } catch (RuntimeException | Error e) {
             unfinished = false;
             failures.onFailure(now.nanos(), "the node's output", e);

@@ -71,6 +71,11 @@ final class PauseDetector {
         return still;
     }
 
+    /** Notes that the loop is busy between two iterations, which is no pause. */
+    void onWork(long nanos) {
+        lastTurnNanos = nanos;
+    }
+
     /**
      * Notes that the loop runs.
      *

@@ -10,8 +10,8 @@ public final class WritingThread {
     public interface Request {
         boolean waitsForPeers();
 
-        /** @param writes null if the call has nothing to wait for */
-        void onWritten(long nanos, @Nullable SyncWait writes);
+        /** A call has made writes that the reply has to wait for. */
+        void onWritten(SyncWait writes);
     }
 
     /** See {@link NodeDriver#reportCount}. During a call, the node's count at its start is subtracted. */
@@ -54,13 +54,11 @@ public final class WritingThread {
     }
 
     /** The call has made a change, or waits for an earlier one. */
-    void onWritten(long nanos) {
+    void onWritten() {
         if (request == null) {
             hasUnownedWrite = true;
-            return;
-        }
-        request.onWritten(nanos, next.isUsed() ? next : null);
-        if (next.isUsed()) {
+        } else if (next.isUsed()) {
+            request.onWritten(next);
             next = new SyncWait();
         }
     }

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.SmallHeap;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.HangUp;
 import io.grapevine.net.tls.BufferBudget;
@@ -68,12 +69,17 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final Replies replies;
     private final ConnectionMemory memory;
     private final ConnectionTimer timer;
+    private final WriteScheduler.Flow flow = new WriteScheduler.Flow();
     /** At how many bytes of replies the present turn ends. */
     private int turnBytes = MAX_REPLY_BYTES;
     /** When it first read the clock since other clients were served; 0 if it has not. */
     private long turnStartNanos;
     /** Whether the request that was read is postponed, and has no memory for its reply yet. */
     private boolean awaitsMemory;
+    /** Null unless the request that was read waits for the {@link WriteScheduler}. */
+    private WriteScheduler.@Nullable Ticket ticket;
+    /** Whether the scheduler has admitted the writes that have arrived. */
+    private boolean isAdmitted;
     private long receivedBytes;
 
     /** How many commands have run. */
@@ -109,6 +115,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         channel.closeFuture().addListener(closed -> {
             memory.release();
             client.pushes().send();
+            if (ticket != null) {
+                loop.scheduler().cancel(ticket);
+            }
         });
         // The commands of an HTTP request are in memory already, and its route has limited them.
         this.assuredCommandBytes = Math.max(loop.cache().maxValueBytes() + MAX_REPLY_BYTES,
@@ -210,7 +219,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private void run() {
         long before = commands;
         limitCommands();
-        while (next()) {
+        while (next() && isAdmitted()) {
             readAhead();
             boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());
             if (mayBeSlow && turnStartNanos == 0) {
@@ -229,10 +238,24 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
         }
         loadedAhead = 0;
+        isAdmitted = false;
         if (commands > before) {
             client.onActive(System.nanoTime());
             loop.counters().onCommands((int) (commands - before));
         }
+    }
+
+    /** Returns false if the next command is a write that has to wait until the peers keep up. */
+    private boolean isAdmitted() {
+        if (isAdmitted || loop.scheduler().isOpen() || command == null || !command.mayReplicate()) {
+            return true;
+        }
+        ticket = loop.scheduler().add(loop.loop(), flow, reader.size(), () -> {
+            ticket = null;
+            isAdmitted = true;
+            proceed();
+        });
+        return false;
     }
 
     /** Whether it is time to send the replies, and to serve other clients. */
@@ -284,7 +307,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
         }
         // A command that is suspended may have looked ahead.
-        return isRead && !suspended && !awaitsMemory;
+        return isRead && !suspended && !awaitsMemory && ticket == null;
     }
 
     private void readAhead() {
@@ -406,7 +429,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
      * nothing would end a wait or a subscription that began now.
      */
     private boolean waitsForOthers() {
-        return suspended || replies.isHoldingBack() || !isOpen() || !replies.hasRoom();
+        return suspended || ticket != null || replies.isHoldingBack() || !isOpen() || !replies.hasRoom();
     }
 
     private void proceed() {
@@ -677,7 +700,8 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     /** Ends the connection if its client is waiting for nothing, and has sent nothing for a while. */
     void endIfQuiet(long nanos, long quietNanos) {
-        if ((waits || !suspended && !replies.isHoldingBack() && writes.isEmpty() && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos
+        boolean isBusy = suspended || ticket != null || replies.isHoldingBack() || !writes.isEmpty();
+        if ((waits || !isBusy && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos
                 && !client.cancelSent()) {
             end();
         }

@@ -3,6 +3,7 @@ package io.grapevine.redis;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.LogContext;
 import io.grapevine.redis.command.Client;
@@ -42,6 +43,7 @@ final class RedisLoop {
     private final SharedState shared;
     private final SharedBuffers buffers = new SharedBuffers();
     private final WriteBatcher<PendingWrite> writes;
+    private final WriteScheduler scheduler;
     private final ReadAhead readAhead;
     private final LongReplies longReplies = new LongReplies();
     private final Gate gate;
@@ -54,6 +56,7 @@ final class RedisLoop {
         this.context = new LoopContext(loop, service, settings, shared.counters());
         this.shared = shared;
         this.writes = new WriteBatcher<>(service.cache(), e -> context.reportFailure("a write", e));
+        this.scheduler = new WriteScheduler(service.cache().driver());
         this.readAhead = new ReadAhead(service.cache());
         this.gate = AllCommands.behindGate(context, shared, buffers.reply());
         shared.activity().add(context.counts());
@@ -173,6 +176,10 @@ final class RedisLoop {
 
     WriteBatcher<PendingWrite> writes() {
         return writes;
+    }
+
+    WriteScheduler scheduler() {
+        return scheduler;
     }
 
     ReadAhead readAhead() {

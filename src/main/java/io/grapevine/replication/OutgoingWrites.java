@@ -47,6 +47,7 @@ public final class OutgoingWrites {
     private final UnchangedKeys unchanged;
     private final Removals removals;
     private final LateWrites late;
+    private final WriteWindow window = new WriteWindow();
     private BiConsumer<Now, Entry> mergedListener = (now, version) -> {};
     private long reportCount;
 
@@ -106,6 +107,9 @@ public final class OutgoingWrites {
                 replacedLarge.onWritten(entry.dot());
             }
             disseminator.onOwnWrite(now, change);
+            // Of a large value, only the change is sent.
+            long sentBytes = entry != null && entry.largeValue() == null ? entry.weightBytes() : 0;
+            window.add(now, replication.replies().current(), sentBytes);
         }
         replication.replies().onOwnChange(now);
         afterWrite(now);
@@ -130,6 +134,7 @@ public final class OutgoingWrites {
         reportCount++;
         if (replication.readiness().isConnected()) {
             entries.forEach(entry -> disseminator.onTouched(now, entry));
+            window.add(now, replication.replies().current(), 0);
         }
         replication.replies().onOwnChange(now);
         afterWrite(now);
@@ -341,7 +346,11 @@ public final class OutgoingWrites {
         }
     }
 
-    /** How long to delay replies to writes, so that slow peers can keep up. */
+    public WriteWindow window() {
+        return window;
+    }
+
+    /** How long to delay writes, so that slow peers can keep up. */
     public long writeDelayNanos(Now now) {
         return Math.max(activePeers.writeDelayNanos(now), spared.writeDelayNanos(now));
     }

@@ -47,8 +47,8 @@ public final class GossipSocket implements DatagramTransport, AutoCloseable {
     private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
     /** How many datagrams the node handles under one lock. */
     private static final int MAX_BATCH = 16;
-    /** After this many batches the loop also does its other work, even if more datagrams wait. */
-    private static final int MAX_BATCHES_PER_TURN = 8;
+    /** After this time the loop runs the node's timers, even if more datagrams wait. */
+    private static final long MAX_RECEIVE_NANOS = 2_000_000;
     /** More than any socket buffer holds. The limit ends the discarding if datagrams keep coming. */
     private static final int MAX_DISCARDED = 8_192;
 
@@ -226,7 +226,8 @@ public final class GossipSocket implements DatagramTransport, AutoCloseable {
     }
 
     private void receive(GossipLoopHandler input) throws IOException {
-        for (int batches = 0; batches < MAX_BATCHES_PER_TURN && !closing; batches++) {
+        long startNanos = System.nanoTime();
+        while (!closing) {
             // Read the epoch before the first datagram. If the process is paused from here on, the whole batch is
             // discarded.
             long epoch = input.epoch();
@@ -235,7 +236,7 @@ public final class GossipSocket implements DatagramTransport, AutoCloseable {
             if (!arrivals.isEmpty()) {
                 input.onDatagrams(epoch, arrivals);
             }
-            if (!more) {
+            if (!more || System.nanoTime() - startNanos >= MAX_RECEIVE_NANOS) {
                 return;
             }
         }

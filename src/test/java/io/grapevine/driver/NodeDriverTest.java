@@ -125,6 +125,16 @@ class NodeDriverTest {
     }
 
     @Test
+    void loopThatIsBusyWithDatagramsIsNotPaused() {
+        driver.beginLoop();
+        for (int i = 0; i < 20; i++) {
+            nanos += 300 * MS;
+            driver.onDatagrams(driver.epoch(), List.of(new ReceivedDatagram(PEER, new byte[30])));
+        }
+        assertThat(driver.counters().pauses()).isZero();
+    }
+
+    @Test
     void loopSleepsUntilTheNextWakeupAtMost() {
         driver.beginLoop();
         long sleepNanos = driver.onIteration();

@@ -27,6 +27,7 @@ import io.grapevine.redis.server.SharedState;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.testkit.LoneNode;
 import io.grapevine.testkit.Patience;
+import io.grapevine.testkit.SilentPeer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -37,6 +38,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who waits while another node cannot keep up with the writes, and who does not. The node's clock stands still, so that this never ends. */
 final class WriteDelayTest {
@@ -96,36 +99,84 @@ final class WriteDelayTest {
         return sent.toString();
     }
 
+    private static void send(EmbeddedChannel channel, String commands) {
+        channel.writeInbound(Unpooled.copiedBuffer(commands, StandardCharsets.US_ASCII));
+    }
+
+    private void pass(EmbeddedChannel channel, long passedNanos) {
+        nanos += passedNanos;
+        channel.advanceTimeBy(passedNanos, TimeUnit.NANOSECONDS);
+        channel.runPendingTasks();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SET a b", "MSET a b c d", "APPEND a b", "MULTI\r\nSET a b\r\nEXEC"})
+    void aWriteWaitsBeforeItIsAppliedAndAReadDoesNot(String write) {
+        EmbeddedChannel writer = new EmbeddedChannel();
+        EmbeddedChannel reader = new EmbeddedChannel();
+        RedisConnection connection = connect(writer);
+        connect(reader);
+        send(writer, write + "\r\nGET a\r\n");
+        pass(writer, keys.writeDelayNanos() / 2);
+        send(reader, "GET a\r\n");
+        assertThat(sent(reader)).isEqualTo("$-1\r\n");
+
+        connection.closeIfSlow(System.nanoTime() + TimeUnit.MINUTES.toNanos(3));
+        connection.endIfQuiet(System.nanoTime() + TimeUnit.MINUTES.toNanos(3), 1);
+        pass(writer, keys.writeDelayNanos());
+        assertThat(sent(writer)).endsWith("$1\r\nb\r\n");
+        writer.finishAndReleaseAll();
+        reader.finishAndReleaseAll();
+    }
+
+    @Test
+    void theWriteOfAClientThatHasLeftIsDropped() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        connect(channel);
+        send(channel, "SET a b\r\n");
+        channel.pipeline().close();
+        pass(channel, 2 * keys.writeDelayNanos());
+        assertThat(cache.get("a")).isNull();
+    }
+
+    /** Connects to a node that has no backlog, and whose replies wait for a peer until its gossip ends. */
+    private static RedisConnection connectSynced(NodeDriver driver, EmbeddedChannel channel) {
+        Cache synced = new Cache(driver, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
+        return connect(driver, ByteKeyCache.of(synced), channel);
+    }
+
     /** Otherwise it would be disconnected after a minute of this. */
     @Test
     void aClientWhoseRepliesAreHeldBackIsNotSlow() {
+        NodeDriver waiting = SilentPeer.startNode();
         EmbeddedChannel channel = new EmbeddedChannel();
-        RedisConnection connection = connect(channel);
-        channel.writeInbound(Unpooled.copiedBuffer("SET a b\r\n", StandardCharsets.US_ASCII));
+        RedisConnection connection = connectSynced(waiting, channel);
+        send(channel, "SET a b\r\n");
         assertThat(connection.replies().unsentBytes()).isPositive();
         for (int minute = 0; minute < 3; minute++) {
             connection.closeIfSlow(System.nanoTime() + TimeUnit.MINUTES.toNanos(minute));
         }
         assertThat(channel.isOpen()).isTrue();
-        channel.advanceTimeBy(250, TimeUnit.MILLISECONDS);
-        channel.runScheduledPendingTasks();
+        waiting.endLoop();
+        channel.runPendingTasks();
         assertThat(sent(channel)).isEqualTo("+OK\r\n");
         channel.finishAndReleaseAll();
     }
 
     @Test
     void aMessageDoesNotLetAnAnswerLeaveBeforeIt() {
+        NodeDriver waiting = SilentPeer.startNode();
         EmbeddedChannel channel = new EmbeddedChannel();
-        RedisConnection connection = connect(channel);
-        channel.writeInbound(Unpooled.copiedBuffer("HELLO 3\r\nSUBSCRIBE c\r\n", StandardCharsets.US_ASCII));
+        RedisConnection connection = connectSynced(waiting, channel);
+        send(channel, "HELLO 3\r\nSUBSCRIBE c\r\n");
         assertThat(sent(channel)).contains("subscribe");
-        channel.writeInbound(Unpooled.copiedBuffer("SET a b\r\n", StandardCharsets.US_ASCII));
+        send(channel, "SET a b\r\n");
         byte[] name = {'c'};
         connection.client().pushes().add(Push.message(true, ChannelKind.CHANNEL, new ByteName(name), name, new byte[] {'1'}));
         channel.runPendingTasks();
         assertThat(sent(channel)).isEmpty();
-        channel.advanceTimeBy(250, TimeUnit.MILLISECONDS);
-        channel.runScheduledPendingTasks();
+        waiting.endLoop();
+        channel.runPendingTasks();
         assertThat(sent(channel)).isEqualTo("+OK\r\n>3\r\n$7\r\nmessage\r\n$1\r\nc\r\n$1\r\n1\r\n");
         channel.finishAndReleaseAll();
     }

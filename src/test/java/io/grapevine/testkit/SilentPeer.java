@@ -20,7 +20,11 @@ public final class SilentPeer {
     private SilentPeer() {}
 
     public static NodeDriver startNode() {
-        AtomicLong nanos = new AtomicLong(5_000_000_000L);
+        return startNode(new AtomicLong(5_000_000_000L));
+    }
+
+    /** @param nanos the node's clock, for tests that move it */
+    public static NodeDriver startNode(AtomicLong nanos) {
         NodeClock clock = new NodeClock(nanos::get, () -> LoneNode.START_WALL_MILLIS, () -> -1);
         NodeDriver driver = LoneNode.withClock(LoneNode.settings("alpha", LoneNode.ADDRESS, true), clock);
         driver.run((own, now) -> own.onRestored(now));

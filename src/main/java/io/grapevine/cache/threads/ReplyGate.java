@@ -1,6 +1,7 @@
 package io.grapevine.cache.threads;
 
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.WritePressure;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -45,17 +46,22 @@ public final class ReplyGate {
         return syncsWrites;
     }
 
-    /** Makes writes now, and completes on the executor when their reply may leave. */
+    /**
+     * Makes writes now, and completes on the executor when their reply may leave. The caller cannot be blocked, so it
+     * is the completion that waits while the peers cannot keep up.
+     */
     public <T extends @Nullable Object> CompletableFuture<T> after(
             Supplier<CompletableFuture<T>> writes, Executor executor) {
         RequestWait wait = newWait();
         CompletableFuture<T> result = wait.call(writes);
-        if (!wait.isWaiting()) {
+        long delayNanos = driver.writeDelayNanos();
+        if (!wait.isWaiting() && delayNanos == 0) {
             return result.copy();
         }
+        long dueNanos = driver.nanos() + delayNanos;
         CompletableFuture<Long> delay = new CompletableFuture<>();
-        wait.whenAcknowledged(executor, () -> delay.complete(wait.takeDelayNanos()));
-        return delay.thenCompose(nanos -> nanos == 0
+        wait.whenReady(executor, () -> delay.complete(dueNanos - driver.nanos()));
+        return delay.thenCompose(nanos -> nanos <= 0
                 ? result
                 : result.thenApplyAsync(
                         value -> value, CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, executor)));
@@ -63,11 +69,15 @@ public final class ReplyGate {
 
     /**
      * Makes writes, and blocks until the peers have them. Of nested calls, only the outermost one blocks. An
-     * interrupted thread does not wait. The delay is not added here: {@link BackPressure} blocks after each write.
+     * interrupted thread does not wait. While too many writes are unacknowledged, it blocks before its own.
      */
     public <T extends @Nullable Object> T await(Supplier<T> writes) {
         if (!syncsWrites || isAwaiting()) {
             return writes.get();
+        }
+        WritePressure pressure = WritePressure.of(driver);
+        if (pressure.isWindowFull()) {
+            BackPressure.await(pressure::delayNanos);
         }
         RequestWait wait = newWait();
         isAwaiting.set(true);
@@ -85,13 +95,13 @@ public final class ReplyGate {
     }
 
     private void block(RequestWait wait) {
-        if (wait.isAcknowledged()) {
+        if (!wait.isWaiting()) {
             return;
         }
         BlockingQueue<Runnable> tasks = new LinkedTransferQueue<>();
-        wait.whenAcknowledged(tasks::add, () -> {});
+        wait.whenReady(tasks::add, () -> {});
         try {
-            while (!wait.isAcknowledged() && !driver.hasEnded()) {
+            while (wait.isWaiting() && !driver.hasEnded()) {
                 Runnable task = tasks.poll(CHECK_MILLIS, TimeUnit.MILLISECONDS);
                 if (task != null) {
                     task.run();

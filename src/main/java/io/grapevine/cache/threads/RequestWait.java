@@ -1,14 +1,11 @@
 package io.grapevine.cache.threads;
 
-import io.grapevine.base.Deadlines;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.WritingThread;
 import io.grapevine.node.Staleness;
 import io.grapevine.replication.SyncWait;
 import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,8 +40,6 @@ public final class RequestWait implements WritingThread.Request {
     private @Nullable ArrayDeque<SharedWait> pending;
 
     private boolean isUnconfirmed;
-    /** The time of the last write, until the reply has passed the {@linkplain NodeDriver#writeDelayNanos delay}. */
-    private long writtenNanos = Deadlines.NEVER;
 
     /** @param waitsForPeers the value of {@code cache.syncWrites} */
     RequestWait(NodeDriver driver, boolean waitsForPeers) {
@@ -113,9 +108,6 @@ public final class RequestWait implements WritingThread.Request {
             }
         }
         isUnconfirmed |= batch.isUnconfirmed;
-        if (batch.writtenNanos != Deadlines.NEVER) {
-            writtenNanos = batch.writtenNanos;
-        }
     }
 
     /** The client does not want to wait for the peers, or has waited as long as it wanted. */
@@ -129,11 +121,8 @@ public final class RequestWait implements WritingThread.Request {
     }
 
     @Override
-    public void onWritten(long nanos, @Nullable SyncWait writes) {
-        writtenNanos = nanos;
-        if (writes != null) {
-            add(new SharedWait(writes));
-        }
+    public void onWritten(SyncWait writes) {
+        add(new SharedWait(writes));
     }
 
     private void add(SharedWait writes) {
@@ -158,7 +147,7 @@ public final class RequestWait implements WritingThread.Request {
 
     /** Whether the reply has to wait. Once it need not, only another write changes that. */
     public boolean isWaiting() {
-        return oldestAwaited() != null || delayNanos() > 0;
+        return oldestAwaited() != null;
     }
 
     public boolean isMarked() {
@@ -171,29 +160,13 @@ public final class RequestWait implements WritingThread.Request {
                                 || driver.staleness().at(driver.nanos()).marksWrites());
     }
 
-    /** Runs an action in a later task of the request's event loop, when the reply has waited enough. */
-    public void whenReady(ScheduledExecutorService loop, Runnable action) {
-        whenAcknowledged(loop, () -> {
-            long delayNanos = takeDelayNanos();
-            if (delayNanos > 0) {
-                loop.schedule(action, delayNanos, TimeUnit.NANOSECONDS);
-            } else {
-                action.run();
-            }
-        });
-    }
-
-    boolean isAcknowledged() {
-        return oldestAwaited() == null;
-    }
-
-    /** Runs an action on the executor when each peer has acknowledged the writes or was skipped. */
-    void whenAcknowledged(Executor executor, Runnable action) {
+    /** Runs an action in a later task of the executor, when each peer has acknowledged the writes or was skipped. */
+    public void whenReady(Executor executor, Runnable action) {
         Runnable next = () -> {
-            if (isAcknowledged()) {
-                action.run();
+            if (isWaiting()) {
+                whenReady(executor, action);
             } else {
-                whenAcknowledged(executor, action);
+                action.run();
             }
         };
         SharedWait oldest = oldestAwaited();
@@ -202,23 +175,6 @@ public final class RequestWait implements WritingThread.Request {
         } else {
             oldest.whenDone(executor, next);
         }
-    }
-
-    /** Returns how much longer the caller has to delay the reply, so that the peers can keep up. */
-    long takeDelayNanos() {
-        long nanos = delayNanos();
-        writtenNanos = Deadlines.NEVER;
-        return nanos;
-    }
-
-    /** The delay counts from the write, so it includes the wait for the acknowledgements. */
-    private long delayNanos() {
-        long totalNanos = writtenNanos == Deadlines.NEVER ? 0 : driver.writeDelayNanos();
-        long leftNanos = totalNanos == 0 ? 0 : Math.max(0, totalNanos - (driver.nanos() - writtenNanos));
-        if (leftNanos == 0) {
-            writtenNanos = Deadlines.NEVER;
-        }
-        return leftNanos;
     }
 
     private @Nullable SharedWait oldestAwaited() {

@@ -267,7 +267,7 @@ public final class BodyReader {
                 long length = pieces.length();
                 exchange.memory().hold(length <= BufferBudget.FREE_BYTES ? 0 : COPIES * length);
                 stopReading();
-                exchange.runGuarded(() -> {
+                WriteTurns.afterBody(exchange, pieces.length(), () -> {
                     byte[] body = pieces.take();
                     exchange.onBody(body);
                     whole.accept(body);

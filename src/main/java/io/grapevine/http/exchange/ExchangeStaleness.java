@@ -83,6 +83,15 @@ public final class ExchangeStaleness {
         });
     }
 
+    /** Continues a write whose body has waited for its turn. As in {@link #beginLate}, its client may be gone. */
+    void resumeWrite(Step write) throws BadRequestException {
+        if (!refuses() || !cluster.followsPause(exchange.begunNanos())) {
+            write.run();
+            return;
+        }
+        afterNextPoll(unlessClosed(() -> exchange.runAgain(hasClientHungUp() ? () -> refuse(ABANDONED) : write)));
+    }
+
     /** Lets the event loop read a FIN that follows the request. A single timer can fire before the next poll. */
     private void afterNextPoll(Runnable action) {
         Vertx vertx = exchange.loop().vertx();

@@ -5,6 +5,7 @@ import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteBatcher;
+import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
@@ -42,6 +43,7 @@ public final class HttpLoop {
     private final HttpService service;
     private final HttpSettings settings;
     private final WriteBatcher<BatchedWrite> writes;
+    private final WriteScheduler scheduler;
     private final Etags etags = new Etags();
     private final Freshness freshness;
     private final MediaTypes mediaTypes = new MediaTypes();
@@ -62,6 +64,7 @@ public final class HttpLoop {
         this.service = service;
         // A write without a result runs again on its own, and its failure is reported then.
         this.writes = new WriteBatcher<>(service.cache(), failure -> {});
+        this.scheduler = new WriteScheduler(service.cache().driver());
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings);
@@ -109,6 +112,10 @@ public final class HttpLoop {
     /** Executes the small writes of all routes together. */
     public WriteBatcher<BatchedWrite> writes() {
         return writes;
+    }
+
+    public WriteScheduler scheduler() {
+        return scheduler;
     }
 
     public BodyReader bodies() {

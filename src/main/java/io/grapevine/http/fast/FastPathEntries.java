@@ -213,7 +213,7 @@ public final class FastPathEntries {
 
     private @Nullable FastPathPut admitPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options) {
         long nanos = nanos();
-        Staleness staleness = admit(nanos);
+        Staleness staleness = loop.scheduler().isOpen() ? admit(nanos) : null;
         return staleness == null || staleness == Staleness.LOADING && options.ttlNanos() == WriteOptions.KEEP_TTL
                 ? null
                 : new FastPathPut(request, packed, options, nanos, staleness);

@@ -234,7 +234,7 @@ final class PlainRequests {
                 responses.hold();
                 executed.whenReady(channel.eventLoop(), onReleased);
             }
-            long nanos = loop.loop().cache().nanos() + loop.loop().cache().writeDelayNanos();
+            long nanos = loop.loop().cache().nanos();
             for (FastPathPut put = puts.poll(); put != null; put = puts.poll()) {
                 if (put.isDone()) {
                     responses.addWrite(loop.entries().answer(put, nanos, asksForKeepAlive), executed);

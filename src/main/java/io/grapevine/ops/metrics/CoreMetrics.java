@@ -176,7 +176,7 @@ final class CoreMetrics {
         bytes.add("socket", driver::outboxBytes);
         Family limits = meters.gauges(
                 "grapevine.queue.limit.bytes",
-                "The limit of each kind of queue. Once a peer's queue is half full, responses to writes are"
+                "The limit of each kind of queue. Once a peer's queue is half full, writes are"
                         + " delayed (backpressure).",
                 "queue");
         limits.add("peer", replication.backlog()::queueLimitBytes);

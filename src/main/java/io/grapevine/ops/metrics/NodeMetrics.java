@@ -3,6 +3,7 @@ package io.grapevine.ops.metrics;
 import io.grapevine.cache.traffic.LatencyHistogram;
 import io.grapevine.driver.DriverCounters;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.WritePressure;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.replication.Replication;
 import io.micrometer.core.instrument.Counter;
@@ -250,9 +251,9 @@ public final class NodeMetrics implements AutoCloseable {
         counter("grapevine.datagrams.unsent",
                 "Datagrams dropped because they could not be sent for a second: no route, or a firewall. The log names the error.", counters,
                 DriverCounters::datagramsUnsent);
-        Gauge.builder("grapevine.write.delay.seconds", driver, d -> d.writeDelayNanos() / 1e9)
+        Gauge.builder("grapevine.write.delay.seconds", driver, d -> WritePressure.of(d).delayNanos() / 1e9)
                 .description(
-                        "How long responses to writes are delayed by backpressure, up to 0.25 s."
+                        "How long backpressure holds writes back before it lets some pass, up to 2 s."
                         + " If this lasts for minutes, clients write faster than the other nodes can follow.")
                 .register(registry);
     }

@@ -63,6 +63,11 @@ public record Command(String name, int arity, Keys keys, Access access, When whe
         return has(CommandFlag.RUNS_TRANSACTION);
     }
 
+    /** Whether it may give the peers something to acknowledge. */
+    public boolean mayReplicate() {
+        return mayWrite() || isExec() || has(CommandFlag.PUBLISHES);
+    }
+
     /** Whether it may change entries. A script may, unless its command forbids that. */
     public boolean mayWrite() {
         return access.changes() || runsScript() && !has(CommandFlag.READ_ONLY);

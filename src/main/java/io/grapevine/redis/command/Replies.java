@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The only way out: sends what one client gets, replies and pushes, in the order in which they were written. Nothing else flushes its connection.
  *
- * <p>It knows what they wait for. Replies to writes are held back until the other nodes have these writes and can keep up.
+ * <p>It knows what they wait for. Replies to writes are held back until the other nodes have these writes.
  * What is written behind them waits with them. For one connection, on its event loop.
  */
 public final class Replies {

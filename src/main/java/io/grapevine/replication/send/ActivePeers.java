@@ -264,8 +264,8 @@ public final class ActivePeers {
     }
 
     /**
-     * How long to delay answers to writes, so that peers can keep up: nearly until the write has reached them. Clients that wait for an answer before they write
-     * again cannot write more than the peers take, and the queues stay short.
+     * How long to delay writes, so that peers can keep up: nearly until their queues are empty. Clients that wait for
+     * an answer before they write again then cannot write more than the peers take.
      */
     public long writeDelayNanos(Now now) {
         long delay = 0;

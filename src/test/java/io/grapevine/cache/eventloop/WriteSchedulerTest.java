@@ -1,0 +1,139 @@
+package io.grapevine.cache.eventloop;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.Cache;
+import io.grapevine.cache.CacheSettings;
+import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.eventloop.WriteScheduler.Flow;
+import io.grapevine.driver.NodeDriver;
+import io.grapevine.driver.WritePressure;
+import io.grapevine.testkit.SilentPeer;
+import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The order and the pace of waiting writes, on a node whose only peer acknowledges nothing. */
+final class WriteSchedulerTest {
+
+    private static final long MILLI = 1_000_000;
+    private static final int BATCH_BYTES = 12_000;
+
+    private final AtomicLong nanos = new AtomicLong(5_000 * MILLI);
+    private final NodeDriver driver = SilentPeer.startNode(nanos);
+    private final Cache cache = new Cache(driver, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
+    private final WriteScheduler scheduler = new WriteScheduler(driver);
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final List<String> ran = new ArrayList<>();
+
+    @BeforeEach
+    void freezeTime() {
+        channel.freezeTime();
+    }
+
+    private WriteScheduler.Ticket add(Flow flow, int bytes, String name) {
+        return scheduler.add(channel.eventLoop(), flow, bytes, () -> ran.add(name));
+    }
+
+    private void pass(long passedNanos) {
+        nanos.addAndGet(passedNanos);
+        channel.advanceTimeBy(passedNanos, TimeUnit.NANOSECONDS);
+        channel.runScheduledPendingTasks();
+    }
+
+    private void writeAndWait(int count) {
+        for (int i = 0; i < count; i++) {
+            String key = "k" + i;
+            ByteKeyCache.of(cache).router().gate().newWait().run(() -> cache.put(key, new byte[10]));
+        }
+    }
+
+    @Test
+    void writesWaitOnlyWhileManyAreUnacknowledged() {
+        writeAndWait(300);
+        assertThat(scheduler.isOpen()).isTrue();
+        writeAndWait(300);
+        assertThat(scheduler.isOpen()).isFalse();
+
+        add(new Flow(), 100, "write");
+        pass(100 * MILLI);
+        assertThat(ran).isEmpty();
+        driver.endLoop();
+        pass(MILLI);
+        assertThat(ran).containsExactly("write");
+        assertThat(scheduler.isOpen()).isTrue();
+    }
+
+    @Test
+    void writesThatNoReplyWaitsForDoNotFillTheWindow() {
+        for (int i = 0; i < 5_000; i++) {
+            cache.put("k" + i, new byte[10]);
+        }
+        assertThat(scheduler.isOpen()).isTrue();
+    }
+
+    @Test
+    void aSmallRoundRunsIfThePressureLasts() {
+        writeAndWait(2_500);
+        for (int i = 0; i < 100; i++) {
+            add(new Flow(), BATCH_BYTES, "batch");
+        }
+        pass(WritePressure.FULL_WINDOW_NANOS);
+        assertThat(ran).hasSize(3);
+        pass(WritePressure.FULL_WINDOW_NANOS - MILLI);
+        assertThat(ran).hasSize(3);
+        pass(MILLI);
+        assertThat(ran).hasSize(6);
+    }
+
+    @Test
+    void aSingleWriteOvertakesBatches() {
+        for (int i = 0; i < 500; i++) {
+            add(new Flow(), BATCH_BYTES, "batch");
+        }
+        add(new Flow(), 100, "single");
+        pass(0);
+        assertThat(ran).hasSize(501).startsWith("single");
+    }
+
+    @Test
+    void connectionsTakeTurnsAndKeepTheirOrder() {
+        Flow busy = new Flow();
+        add(busy, 100, "first");
+        add(busy, 1 << 20, "second");
+        add(busy, 100, "third");
+        add(new Flow(), 100, "other");
+        pass(0);
+        assertThat(ran).containsExactly("first", "other", "second", "third");
+    }
+
+    @Test
+    void otherTasksRunBetweenSlowWrites() {
+        for (int i = 0; i < 20; i++) {
+            scheduler.add(channel.eventLoop(), new Flow(), BATCH_BYTES, () -> {
+                nanos.addAndGet(MILLI);
+                ran.add("batch");
+            });
+        }
+        channel.eventLoop().schedule(() -> ran.add("read"), 0, TimeUnit.NANOSECONDS);
+        pass(0);
+        assertThat(ran).startsWith("batch", "batch", "read");
+    }
+
+    @Test
+    void neitherACancelledNorAFailedWriteStopsTheOthers() {
+        scheduler.add(channel.eventLoop(), new Flow(), 100, () -> {
+            throw new IllegalStateException("the write has failed");
+        });
+        scheduler.cancel(add(new Flow(), 100, "cancelled"));
+        add(new Flow(), 100, "last");
+        pass(0);
+        pass(0);
+        assertThat(ran).containsExactly("last");
+    }
+}

@@ -1,0 +1,58 @@
+package io.grapevine.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.base.Now;
+import io.grapevine.replication.send.PendingReply;
+import org.junit.jupiter.api.Test;
+
+final class WriteWindowTest {
+
+    private static final long MILLI = 1_000_000;
+
+    private final WriteWindow window = new WriteWindow();
+    private Now now = new Now(0, 0);
+
+    private static final class Reply extends PendingReply {
+        boolean isAcknowledged;
+
+        @Override
+        public boolean isDone() {
+            return isAcknowledged;
+        }
+    }
+
+    /** Fills the window, and lets the peers acknowledge it. Returns how many writes it took. */
+    private int fill(int entryBytes, long tookMillis) {
+        Reply reply = new Reply();
+        int count = 0;
+        for (; !window.isFull(now); count++) {
+            window.add(now, reply, entryBytes);
+        }
+        now = new Now(now.nanos() + tookMillis * MILLI, 0);
+        reply.isAcknowledged = true;
+        return count;
+    }
+
+    @Test
+    void growsWhileThePeersAreQuickAndShrinksWhenTheyAreSlow() {
+        assertThat(new int[] {fill(0, 5), fill(0, 5), fill(0, 5), fill(0, 5), fill(0, 300), fill(0, 300), fill(0, 5)})
+                .containsExactly(512, 1_024, 2_048, 4_096, 4_096, 512, 512);
+    }
+
+    @Test
+    void aLightLoadDoesNotEnlargeIt() {
+        for (int i = 0; i < 10_000; i++) {
+            Reply reply = new Reply();
+            window.add(now, reply, 100);
+            reply.isAcknowledged = true;
+            assertThat(window.isFull(now)).isFalse();
+        }
+        assertThat(fill(0, 5)).isEqualTo(512);
+    }
+
+    @Test
+    void largeValuesFillItByTheirSize() {
+        assertThat(fill(200_000, 5)).isEqualTo(6);
+    }
+}
