@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
     PausesCommand.class, GrowthCommand.class, AtomicCommand.class, RedisCommand.class, CollectionsCommand.class, BlobsCommand.class,
     ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,
     StrongRestartCommand.class, SlowDiskCommand.class, BullMqCommand.class, DurableCommand.class, HitsCommand.class, BuildsCommand.class,
-    HttpPeersCommand.class, BatchCommand.class, TlsCommand.class, LargePutsCommand.class, RoundTripsCommand.class
+    HttpPeersCommand.class, BatchCommand.class, TlsCommand.class, LargePutsCommand.class, RoundTripsCommand.class,
+    OverloadCommand.class
 })
 public final class Compare implements Callable<Integer> {
 
