@@ -71,7 +71,8 @@
     <test.sources>src/test/java</test.sources>
     <test.classes>${project.build.directory}/test-classes</test.classes>
 
-    <!-- The profile "all" changes these four. -->
+    <!-- The profile "all" changes these five. -->
+    <tests.uncompiled>io/grapevine/compare/**</tests.uncompiled>
     <tests.later>${tests.long}</tests.later>
     <tests.scope>quick</tests.scope>
     <tests.excludedTags>slow</tests.excludedTags>
@@ -538,6 +539,9 @@
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
           <proc>none</proc>
+          <testExcludes>
+            <testExclude>${tests.uncompiled}</testExclude>
+          </testExcludes>
         </configuration>
       </plugin>
       <plugin>
@@ -854,6 +858,7 @@
       </activation>
       <properties>
         <tests.later>${tests.long}, ${tests.optimized}</tests.later>
+        <tests.uncompiled>none</tests.uncompiled>
         <tests.scope>all</tests.scope>
         <tests.excludedTags/>
         <tests.integration>**/*IT.java, ${tests.long}</tests.integration>
@@ -1178,6 +1183,22 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.2.1</version>
+            <executions>
+              <execution>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>.mvn/lint.properties</files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -1227,99 +1248,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>--should-stop=ifNoError=FLOW</arg>
-                <!-- One line for javac: each line break is in a comment, beside the reason for what follows. -->
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* <!--
-                  Null where no @Nullable allows it is an error.
-                  -->-Xep:NullAway:ERROR <!--
-                  -->-XepOpt:NullAway:OnlyNullMarked=true <!--
-                  -->-XepOpt:NullAway:HandleTestAssertionLibraries=true <!--
-                  -->-XepOpt:NullAway:KnownInitializers=io.vertx.core.VerticleBase.start <!--
-                  -->-XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.params.Parameter <!--
-                  Readers know that * binds closer than a shift, and AND closer than OR.
-                  -->-Xep:OperatorPrecedence:OFF <!--
-                  HTTP methods and versions are constants of Netty; tests ask for the same object.
-                  -->-Xep:ReferenceEquality:OFF <!--
-                  Metrics are of type double.
-                  -->-Xep:LongDoubleConversion:OFF <!--
-                  Counters are arrays with an index for each constant.
-                  -->-Xep:EnumOrdinal:OFF <!--
-                  A comment need not repeat the name: often a @param or @throws is all there is to add.
-                  -->-Xep:MissingSummary:OFF <!--
-                  Netty's handlers see how a write or a close ends; timers are never cancelled.
-                  -->-Xep:FutureReturnValueIgnored:OFF <!--
-                  Empty parts at the end of a list mean nothing.
-                  -->-Xep:StringSplitter:OFF <!--
-                  Addresses are numbers, never names with several addresses.
-                  -->-Xep:AddressSelection:OFF <!--
-                  Mutants quote source lines as they are.
-                  -->-Xep:StringConcatToTextBlock:OFF <!--
-                  A continue shows that a loop has no body on purpose.
-                  -->-Xep:RedundantControlFlow:OFF <!--
-                  Netty's AsciiString and lambdas have no annotation that says they cannot change.
-                  -->-Xep:ImmutableEnumChecker:OFF <!--
-                  Each volatile field has one writer, or a lock for writing.
-                  -->-Xep:NonAtomicVolatileUpdate:OFF <!--
-                  Internal methods may say that a map is sorted or that a list can be given a capacity.
-                  -->-Xep:NonApiType:OFF <!--
-                  tools.commands.Terminal asks Console.isTerminal, which Java 17 does not have.
-                  -->-Xep:SystemConsoleNull:OFF <!--
-                  Deprecated methods have their callers in other programs.
-                  -->-Xep:InlineMeSuggester:OFF <!--
-                  The library for tokens takes java.util.Date.
-                  -->-Xep:JavaUtilDate:OFF <!--
-                  Benchmarks use JMX with processes that they started, and concurrent maps from one thread.
-                  -->-Xep:BanJNDI:OFF -Xep:UnnecessaryAsync:OFF <!--
-                  Libraries that no source here uses. Each check takes time, whether it can find something or not.
-                  -->-Xep:ASTHelpersSuggestions:OFF -Xep:AndroidInjectionBeforeSuper:OFF -Xep:AssistedInjectAndInjectOnSameConstructor:OFF <!--
-                  -->-Xep:AutoValueBoxedValues:OFF -Xep:AutoValueBuilderDefaultsInConstructor:OFF -Xep:AutoValueConstructorOrderChecker:OFF <!--
-                  -->-Xep:AutoValueFinalMethods:OFF -Xep:AutoValueImmutableFields:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:BugPatternNaming:OFF <!--
-                  -->-Xep:BundleDeserializationCast:OFF -Xep:CloseableProvides:OFF -Xep:DaggerProvidesNull:OFF -Xep:DirectInvocationOnMock:OFF <!--
-                  -->-Xep:DoNotMock:OFF -Xep:DoNotMockAutoValue:OFF -Xep:EmptySetMultibindingContributions:OFF -Xep:FloggerArgumentToString:OFF <!--
-                  -->-Xep:FloggerFormatString:OFF -Xep:FloggerLogString:OFF -Xep:FloggerLogVarargs:OFF -Xep:FloggerPerWithoutRateLimit:OFF <!--
-                  -->-Xep:FloggerSplitLogStatement:OFF -Xep:FloggerStringConcatenation:OFF -Xep:FragmentInjection:OFF <!--
-                  -->-Xep:FragmentNotInstantiable:OFF -Xep:FuzzyEqualsShouldNotBeUsedInEqualsMethod:OFF -Xep:GuiceAssistedInjectScoping:OFF <!--
-                  -->-Xep:GuiceAssistedParameters:OFF -Xep:GuiceInjectOnFinalField:OFF -Xep:GuiceNestedCombine:OFF <!--
-                  -->-Xep:InjectInvalidTargetingOnScopingAnnotation:OFF -Xep:InjectMoreThanOneScopeAnnotationOnClass:OFF <!--
-                  -->-Xep:InjectOnConstructorOfAbstractClass:OFF -Xep:InjectOnMemberAndConstructor:OFF <!--
-                  -->-Xep:InjectScopeAnnotationOnInterfaceOrAbstractClass:OFF -Xep:InjectedConstructorAnnotations:OFF -Xep:IsLoggableTagLength:OFF <!--
-                  -->-Xep:JUnit3FloatingPointComparisonWithoutDelta:OFF -Xep:JUnit3TestNotRun:OFF -Xep:JUnit4ClassAnnotationNonStatic:OFF <!--
-                  -->-Xep:JUnit4ClassUsedInJUnit3:OFF -Xep:JUnit4EmptyMethods:OFF -Xep:JUnit4SetUpNotRun:OFF -Xep:JUnit4TearDownNotRun:OFF <!--
-                  -->-Xep:JUnit4TestNotRun:OFF -Xep:JUnit4TestsNotRunWithinEnclosed:OFF -Xep:JUnitParameterMethodNotFound:OFF <!--
-                  -->-Xep:JavaxInjectOnAbstractMethod:OFF -Xep:JavaxInjectOnFinalField:OFF -Xep:JodaConstructors:OFF <!--
-                  -->-Xep:JodaDateTimeConstants:OFF -Xep:JodaDurationWithMillis:OFF -Xep:JodaInstantWithMillis:OFF -Xep:JodaNewPeriod:OFF <!--
-                  -->-Xep:JodaPlusMinusLong:OFF -Xep:JodaTimeConverterManager:OFF -Xep:JodaToSelf:OFF -Xep:JodaWithDurationAddedLong:OFF <!--
-                  -->-Xep:LiteByteStringUtf8:OFF -Xep:LiteEnumValueOf:OFF -Xep:LiteProtoToString:OFF -Xep:MemoizeConstantVisitorStateLookups:OFF <!--
-                  -->-Xep:MisformattedTestData:OFF -Xep:MislabeledAndroidString:OFF -Xep:MisplacedScopeAnnotations:OFF <!--
-                  -->-Xep:MissingRefasterAnnotation:OFF -Xep:MissingTestCall:OFF -Xep:MixedDescriptors:OFF -Xep:MockIllegalThrows:OFF <!--
-                  -->-Xep:MockNotUsedInProduction:OFF -Xep:MockitoUsage:OFF -Xep:MoreThanOneInjectableConstructor:OFF <!--
-                  -->-Xep:OverlappingQualifierAndScopeAnnotation:OFF -Xep:OverridesGuiceInjectableMethod:OFF <!--
-                  -->-Xep:OverridesJavaxInjectableMethod:OFF -Xep:ParametersButNotParameterized:OFF -Xep:ParcelableCreator:OFF <!--
-                  -->-Xep:PrivateSecurityContractProtoAccess:OFF -Xep:ProtoBuilderReturnValueIgnored:OFF -Xep:ProtoDurationGetSecondsGetNano:OFF <!--
-                  -->-Xep:ProtoStringFieldReferenceEquality:OFF -Xep:ProtoTimestampGetSecondsGetNano:OFF -Xep:ProtoTruthMixedDescriptors:OFF <!--
-                  -->-Xep:ProtocolBufferOrdinal:OFF -Xep:ProvidesMethodOutsideOfModule:OFF -Xep:QualifierOrScopeOnInjectMethod:OFF <!--
-                  -->-Xep:RectIntersectReturnValueIgnored:OFF -Xep:RobolectricShadowDirectlyOn:OFF -Xep:RuleNotRun:OFF <!--
-                  -->-Xep:RxReturnValueIgnored:OFF -Xep:SetUnrecognized:OFF -Xep:StaticMockMember:OFF -Xep:SwigMemoryLeak:OFF <!--
-                  -->-Xep:TestParametersNotInitialized:OFF -Xep:TheoryButNoTheories:OFF -Xep:TruthAssertExpected:OFF -Xep:TruthConstantAsserts:OFF <!--
-                  -->-Xep:TruthGetOrDefault:OFF -Xep:TruthIncompatibleType:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF -Xep:UseBinds:OFF <!--
-                  -->-Xep:WakelockReleasedDangerously:OFF -Xep:WrongOneof:OFF <!--
-                  The same for annotations of Error Prone, programs like it, and the assertions of JUnit and Guava.
-                  -->-Xep:AssertEqualsArgumentOrderChecker:OFF -Xep:AssertThrowsMultipleStatements:OFF -Xep:AsyncCallableReturnsNull:OFF <!--
-                  -->-Xep:AsyncFunctionReturnsNull:OFF -Xep:CacheLoaderNull:OFF -Xep:ChainedAssertionLosesContext:OFF <!--
-                  -->-Xep:CheckNotNullMultipleTimes:OFF -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF <!--
-                  -->-Xep:DistinctVarargsChecker:OFF -Xep:DoNotClaimAnnotations:OFF -Xep:ExpensiveLenientFormatString:OFF <!--
-                  -->-Xep:ExtendingJUnitAssert:OFF -Xep:FloatingPointAssertionWithinEpsilon:OFF -Xep:ForOverride:OFF <!--
-                  -->-Xep:FormatStringAnnotation:OFF -Xep:FutureTransformAsync:OFF -Xep:FuturesGetCheckedIllegalExceptionType:OFF <!--
-                  -->-Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:ImmutableAnnotationChecker:OFF -Xep:IncompatibleArgumentType:OFF <!--
-                  -->-Xep:InjectOnBugCheckers:OFF -Xep:InlineMeInliner:OFF -Xep:InlineMeValidator:OFF -Xep:JUnitAssertSameCheck:OFF <!--
-                  -->-Xep:JUnitIncompatibleType:OFF -Xep:LenientFormatStringValidation:OFF -Xep:MultimapKeys:OFF <!--
-                  -->-Xep:MustBeClosedChecker:OFF -Xep:NonFinalCompileTimeConstant:OFF -Xep:PreconditionsCheckNotNullRepeated:OFF <!--
-                  -->-Xep:PreconditionsInvalidPlaceholder:OFF -Xep:PreferInstanceofOverGetKind:OFF -Xep:RestrictedApi:OFF <!--
-                  -->-Xep:ShouldHaveEvenArgs:OFF -Xep:ThrowIfUncheckedKnownChecked:OFF -Xep:ThrowIfUncheckedKnownUnchecked:OFF <!--
-                  -->-Xep:TreeToString:OFF -Xep:WithSignatureDiscouraged:OFF <!--
-                  No comment repeats the name of a parameter before its argument.
-                  -->-Xep:ParameterName:OFF <!--
-                  NullAway finds what these two would.
-                  -->-Xep:DereferenceWithNullBranch:OFF -Xep:NullArgumentForNonNullParameter:OFF</arg>
+                <arg>-Xplugin:ErrorProne ${lint.switches}</arg>
               </compilerArgs>
             </configuration>
           </plugin>
@@ -1392,6 +1321,7 @@
     <profile>
       <id>compare</id>
       <properties>
+        <tests.uncompiled>none</tests.uncompiled>
         <compare.args>--help</compare.args>
         <compare.jvm/>
       </properties>
@@ -1426,6 +1356,44 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <!-- mvn test -Pcoverage: target/site/jacoco shows which lines the unit tests and simulations have run. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <includes>io.grapevine.*</includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <argLine>@{argLine} ${tests.jvmOptions}</argLine>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- Coverage-guided runs; docs/contributing/TESTING.md has the command. -->
     <profile>
