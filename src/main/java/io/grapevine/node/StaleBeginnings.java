@@ -82,7 +82,7 @@ final class StaleBeginnings {
      * @param endedUntil as in {@link ValueId}
      */
     Beginning ofChange(Now now, Key key, long timestamp, long endedUntil) {
-        long rank = isStale(now) ? Math.min(timestamp, rank(now, key, endedUntil, false)) : timestamp;
+        long rank = isStale(now) ? Math.min(timestamp, rank(now, key, lastEnd(key, endedUntil), false)) : timestamp;
         return new Beginning(rank, timestamp);
     }
 
@@ -92,18 +92,24 @@ final class StaleBeginnings {
      * @param isDocument whether it replaces the root of a document, whose versions also rank by their real timestamps
      */
     Beginning ofPut(Now now, Key key, boolean hasFoundValue, boolean isDocument) {
-        long rank = rank(now, key, endedValues.endedUntil(key.hash()), !(isDocument && hasFoundValue));
+        List<Entry> shown = hasFoundValue ? map.values().current(map.siblings(key, now.nanos())) : List.of();
+        List<ValueId> found = shown.stream().map(map.values()::idOf).toList();
+        long lastEnd = lastEnd(key, endedValues.endedUntil(key.hash()));
+        // While a node catches up, the record of a removal can arrive before the end of the value that it has removed.
+        boolean isRemoved = !found.isEmpty()
+                && found.stream().allMatch(value -> value.isExclusive() && value.existsSince() < lastEnd);
+        long rank = rank(now, key, isRemoved ? 0 : lastEnd, !(isDocument && hasFoundValue));
         map.hlc().observe(rank);
-        List<Entry> found = hasFoundValue ? map.values().current(map.siblings(key, now.nanos())) : List.of();
-        long creation = found.stream()
-                .mapToLong(version -> map.values().idOf(version).created())
-                .max()
-                .orElseGet(() -> map.hlc().tick(now));
+        long creation = found.stream().mapToLong(ValueId::created).max().orElseGet(() -> map.hlc().tick(now));
         return new Beginning(rank, creation);
     }
 
-    private long rank(Now now, Key key, long endedUntil, boolean needsOwnRank) {
-        long latest = Math.max(endedUntil, writes.lastRemoval(key));
+    private long lastEnd(Key key, long endedUntil) {
+        return Math.max(endedUntil, writes.lastRemoval(key));
+    }
+
+    private long rank(Now now, Key key, long lastEnd, boolean needsOwnRank) {
+        long latest = lastEnd;
         List<Entry> live = map.siblings(key, now.nanos());
         List<ValueId> expired = map.typed().expiredIds(now, key);
         if (!expired.isEmpty()) {
