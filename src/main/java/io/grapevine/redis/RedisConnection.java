@@ -250,7 +250,9 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         if (isAdmitted || loop.scheduler().isOpen() || command == null || !command.mayReplicate()) {
             return true;
         }
-        ticket = loop.scheduler().add(loop.loop(), flow, reader.size(), () -> {
+        boolean isBulk = reader.size() > BufferBudget.FREE_BYTES;
+        WriteScheduler.Kind kind = isBulk ? WriteScheduler.Kind.BULK : WriteScheduler.Kind.SINGLE;
+        ticket = loop.scheduler().add(loop.loop(), flow, kind, reader.size(), () -> {
             ticket = null;
             isAdmitted = true;
             proceed();

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
  * keep up}. Reads never wait here. Used only on that event loop.
  *
  * <ul>
- * <li><b>Connections take turns</b>, by self-clocked fair queuing (Golestani, 1994). Each gets the same share of the
- *     bytes, so a single write overtakes the batches of a bulk load.
+ * <li><b>Single writes have a queue of their own.</b> It gets as many bytes as the queue of bulk writes, so they
+ *     overtake a bulk load without starving it. Within each queue, the connections take turns.
  * <li><b>Waiting writes run in short slices.</b> Between those, the loop serves reads, probes and the peers' streams.
  * <li><b>No write waits forever.</b> If the pressure outlasts its delay, a small round of writes runs anyway. Others
  *     may be causing it, such as a Java program or a distant region.
@@ -26,30 +26,40 @@ public final class WriteScheduler {
     private static final long SLICE_NANOS = 2_000_000;
     /** How often the scheduler checks whether the peers have caught up. */
     private static final long POLL_NANOS = 1_000_000;
-    /** The size of a round. No write costs more, so that a large one waits only for a few turns of the others. */
+    /** The size of a round, and the most that one write costs. */
     private static final int ROUND_BYTES = 32 << 10;
     /** The cost of a write beside its payload. */
     private static final int WRITE_BYTES = 64;
 
-    /** The writes of one connection. They run in the order in which they were added. */
-    public static final class Flow {
-        private long lastFinish;
+    /** Bulk writes are batches, pipelines and long values. */
+    public enum Kind {
+        SINGLE,
+        BULK
     }
 
-    /**
-     * A write that waits.
-     *
-     * @param finish its place in the queue, in virtual time
-     */
-    public record Ticket(long finish, long serial, int costBytes, Runnable write) {}
+    /** The place of one connection in each queue. */
+    public static final class Flow {
+        private final long[] lastTurns = new long[Kind.values().length];
+    }
+
+    /** A write that waits. */
+    public record Ticket(Kind kind, long turn, long serial, int costBytes, Runnable write) {}
+
+    private static final class Queue {
+        /** At most one for each open request. */
+        final NavigableSet<Ticket> tickets =
+                new TreeSet<>(Comparator.comparingLong(Ticket::turn).thenComparingLong(Ticket::serial));
+
+        long turn;
+    }
 
     private final NodeDriver driver;
     private final WritePressure pressure;
-    /** At most one for each open request. */
-    private final NavigableSet<Ticket> waiting =
-            new TreeSet<>(Comparator.comparingLong(Ticket::finish).thenComparingLong(Ticket::serial));
+    private final Queue singles = new Queue();
+    private final Queue bulk = new Queue();
+    /** How many more bytes the bulk writes have had than the single ones, since both queues began to wait. */
+    private int bulkLeadBytes;
 
-    private long virtualTime;
     private long lastSerial;
     /** When a write last ran, or began to wait in an empty queue. */
     private long pausedSinceNanos;
@@ -65,26 +75,44 @@ public final class WriteScheduler {
 
     /** Whether a write may run now, without being {@linkplain #add added}. */
     public boolean isOpen() {
-        return waiting.isEmpty() && pressure.delayNanos() == 0;
+        return isEmpty() && pressure.delayNanos() == 0;
     }
 
     /** Runs a write in a later iteration of the event loop, when it is its turn. */
-    public Ticket add(ScheduledExecutorService loop, Flow flow, long payloadBytes, Runnable write) {
-        if (waiting.isEmpty()) {
+    public Ticket add(ScheduledExecutorService loop, Flow flow, Kind kind, long payloadBytes, Runnable write) {
+        if (isEmpty()) {
             pausedSinceNanos = driver.nanos();
             roundBytes = 0;
         }
         int costBytes = (int) Math.min(ROUND_BYTES, WRITE_BYTES + payloadBytes);
-        flow.lastFinish = Math.max(flow.lastFinish, virtualTime) + costBytes;
-        Ticket ticket = new Ticket(flow.lastFinish, ++lastSerial, costBytes, write);
-        waiting.add(ticket);
+        long turn = Math.max(flow.lastTurns[kind.ordinal()], queueOf(kind).turn) + 1;
+        flow.lastTurns[kind.ordinal()] = turn;
+        Ticket ticket = new Ticket(kind, turn, ++lastSerial, costBytes, write);
+        queueOf(kind).tickets.add(ticket);
         schedule(loop, 0);
         return ticket;
     }
 
     /** Drops a write whose client has left, unless it has run. */
     public void cancel(Ticket ticket) {
-        waiting.remove(ticket);
+        queueOf(ticket.kind).tickets.remove(ticket);
+    }
+
+    private Queue queueOf(Kind kind) {
+        return kind == Kind.SINGLE ? singles : bulk;
+    }
+
+    private boolean isEmpty() {
+        return singles.tickets.isEmpty() && bulk.tickets.isEmpty();
+    }
+
+    private Ticket takeNext() {
+        boolean bothWait = !singles.tickets.isEmpty() && !bulk.tickets.isEmpty();
+        Queue queue = bulk.tickets.isEmpty() || bothWait && bulkLeadBytes >= 0 ? singles : bulk;
+        Ticket next = Objects.requireNonNull(queue.tickets.pollFirst());
+        queue.turn = next.turn;
+        bulkLeadBytes = bothWait ? bulkLeadBytes + (queue == bulk ? next.costBytes : -next.costBytes) : 0;
+        return next;
     }
 
     /** A scheduled task runs after the loop has polled its sockets, even without a delay. A plain task would not. */
@@ -99,9 +127,8 @@ public final class WriteScheduler {
         long startNanos = driver.nanos();
         long nanos = startNanos;
         try {
-            while (!waiting.isEmpty() && nanos - startNanos < SLICE_NANOS && mayRun(nanos)) {
-                Ticket next = Objects.requireNonNull(waiting.pollFirst());
-                virtualTime = next.finish;
+            while (!isEmpty() && nanos - startNanos < SLICE_NANOS && mayRun(nanos)) {
+                Ticket next = takeNext();
                 roundBytes -= roundBytes > 0 ? next.costBytes : 0;
                 next.write.run();
                 nanos = driver.nanos();
@@ -109,7 +136,7 @@ public final class WriteScheduler {
             }
         } finally {
             isScheduled = false;
-            if (!waiting.isEmpty()) {
+            if (!isEmpty()) {
                 schedule(loop, mayRun(nanos) ? 0 : POLL_NANOS);
             }
         }

@@ -1,6 +1,7 @@
 package io.grapevine.http.exchange;
 
 import io.grapevine.cache.eventloop.WriteScheduler;
+import io.grapevine.cache.eventloop.WriteScheduler.Kind;
 import io.grapevine.http.exchange.HttpExchange.Step;
 import io.grapevine.http.syntax.BadRequestException;
 import io.netty.channel.Channel;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteTurns {
 
+    private static final int MAX_SINGLE_BYTES = 16 << 10;
     private static final AttributeKey<WriteScheduler.Flow> FLOW = AttributeKey.valueOf(WriteTurns.class, "flow");
 
     private WriteTurns() {}
@@ -24,7 +26,7 @@ public final class WriteTurns {
                 || exchange.route().has(exchange.method(), Operation.Trait.BODY)) {
             handler.run();
         } else {
-            await(exchange, 0, handler);
+            await(exchange, Kind.SINGLE, 0, handler);
         }
     }
 
@@ -34,7 +36,8 @@ public final class WriteTurns {
         if (!isBatch && exchange.loop().scheduler().isOpen() || !writesEntries(exchange)) {
             exchange.runGuarded(write);
         } else {
-            await(exchange, bodyBytes, () -> exchange.staleness().resumeWrite(write));
+            Kind kind = isBatch || bodyBytes > MAX_SINGLE_BYTES ? Kind.BULK : Kind.SINGLE;
+            await(exchange, kind, bodyBytes, () -> exchange.staleness().resumeWrite(write));
         }
     }
 
@@ -44,12 +47,12 @@ public final class WriteTurns {
         return route.changes(exchange.method()) && route.usesLocalCopy() && route.api() != Api.REDIS;
     }
 
-    private static void await(HttpExchange exchange, int bodyBytes, Step write) {
+    private static void await(HttpExchange exchange, Kind kind, int bodyBytes, Step write) {
         WriteScheduler scheduler = exchange.loop().scheduler();
         Channel channel = exchange.channel();
         // The close listener outlives the wait, and must not keep the body in memory.
         AtomicReference<@Nullable Step> pending = new AtomicReference<>(write);
-        WriteScheduler.Ticket ticket = scheduler.add(channel.eventLoop(), flowOf(channel), bodyBytes, () -> {
+        WriteScheduler.Ticket ticket = scheduler.add(channel.eventLoop(), flowOf(channel), kind, bodyBytes, () -> {
             Step step = pending.getAndSet(null);
             if (step != null && !exchange.isClosed()) {
                 exchange.runAgain(step);

@@ -7,6 +7,7 @@ import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.eventloop.WriteScheduler.Flow;
+import io.grapevine.cache.eventloop.WriteScheduler.Kind;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.WritePressure;
 import io.grapevine.testkit.SilentPeer;
@@ -37,7 +38,11 @@ final class WriteSchedulerTest {
     }
 
     private WriteScheduler.Ticket add(Flow flow, int bytes, String name) {
-        return scheduler.add(channel.eventLoop(), flow, bytes, () -> ran.add(name));
+        return add(flow, bytes, () -> ran.add(name));
+    }
+
+    private WriteScheduler.Ticket add(Flow flow, int bytes, Runnable write) {
+        return scheduler.add(channel.eventLoop(), flow, bytes < BATCH_BYTES ? Kind.SINGLE : Kind.BULK, bytes, write);
     }
 
     private void pass(long passedNanos) {
@@ -93,19 +98,29 @@ final class WriteSchedulerTest {
 
     @Test
     void aSingleWriteOvertakesBatches() {
+        add(new Flow(), BATCH_BYTES, () -> add(new Flow(), 100, "single"));
         for (int i = 0; i < 500; i++) {
             add(new Flow(), BATCH_BYTES, "batch");
         }
-        add(new Flow(), 100, "single");
         pass(0);
         assertThat(ran).hasSize(501).startsWith("single");
+    }
+
+    @Test
+    void singleWritesAndBatchesShareTheBytes() {
+        for (int i = 0; i < 500; i++) {
+            add(new Flow(), 1_150, "single");
+            add(new Flow(), BATCH_BYTES, "batch");
+        }
+        pass(0);
+        assertThat(ran.subList(0, 110)).filteredOn("batch"::equals).hasSize(10);
     }
 
     @Test
     void connectionsTakeTurnsAndKeepTheirOrder() {
         Flow busy = new Flow();
         add(busy, 100, "first");
-        add(busy, 1 << 20, "second");
+        add(busy, 1_000, "second");
         add(busy, 100, "third");
         add(new Flow(), 100, "other");
         pass(0);
@@ -115,7 +130,7 @@ final class WriteSchedulerTest {
     @Test
     void otherTasksRunBetweenSlowWrites() {
         for (int i = 0; i < 20; i++) {
-            scheduler.add(channel.eventLoop(), new Flow(), BATCH_BYTES, () -> {
+            add(new Flow(), BATCH_BYTES, () -> {
                 nanos.addAndGet(MILLI);
                 ran.add("batch");
             });
@@ -127,7 +142,7 @@ final class WriteSchedulerTest {
 
     @Test
     void neitherACancelledNorAFailedWriteStopsTheOthers() {
-        scheduler.add(channel.eventLoop(), new Flow(), 100, () -> {
+        add(new Flow(), 100, () -> {
             throw new IllegalStateException("the write has failed");
         });
         scheduler.cancel(add(new Flow(), 100, "cancelled"));

@@ -1,5 +1,7 @@
 package io.grapevine.strong.sim;
 
+import io.grapevine.cache.eventloop.WriteScheduler;
+import io.grapevine.driver.NodeDriver;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -11,6 +13,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.netty.util.concurrent.Ticker;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** A Netty event loop on a simulated thread, whose timers follow the clock of its machine. */
 final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements EventLoop {
@@ -35,10 +38,20 @@ final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements
         }
     };
 
+    private @Nullable WriteScheduler scheduler;
+
     SimulatedEventLoop(SimulatedThread thread, MachineClock clock) {
         this.thread = thread;
         this.clock = clock;
         this.timers = new TimedLoop(thread, clock, this::runDueTimers);
+    }
+
+    /** The scheduler that all requests of this loop share. */
+    WriteScheduler scheduler(NodeDriver driver) {
+        if (scheduler == null) {
+            scheduler = new WriteScheduler(driver);
+        }
+        return scheduler;
     }
 
     SimulatedThread thread() {

@@ -5,6 +5,8 @@ import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.eventloop.WriteScheduler;
+import io.grapevine.cache.eventloop.WriteScheduler.Kind;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.NodeDriver;
 import io.netty.util.concurrent.Promise;
@@ -30,11 +32,30 @@ final class SimulatedRequest {
         this.wait = cache.router().gate().newWait();
     }
 
-    /** Runs the handler when the node has a lease, or expects none. */
+    /** Runs the handler when the node has a lease, or expects none. A write may also have to wait for its turn. */
     void begin(boolean isWrite, Runnable handler) {
+        admit(isWrite, () -> {
+            if (isWrite && !loop.scheduler(driver).isOpen()) {
+                takeTurn(Kind.SINGLE, 0, handler);
+            } else {
+                wait.run(handler);
+            }
+        });
+    }
+
+    /** As {@link #begin}, for a batch of writes. */
+    void beginBatch(int bodyBytes, Runnable handler) {
+        admit(true, () -> takeTurn(Kind.BULK, bodyBytes, handler));
+    }
+
+    private void takeTurn(Kind kind, int bodyBytes, Runnable handler) {
+        loop.scheduler(driver).add(loop, new WriteScheduler.Flow(), kind, bodyBytes, () -> wait.run(handler));
+    }
+
+    private void admit(boolean isWrite, Runnable step) {
         Runnable admitted = () -> {
             wait.begin(driver.staleness().at(driver.nanos()), isWrite);
-            wait.run(handler);
+            step.run();
         };
         loop.execute(() -> {
             if (driver.staleness().isSettling(driver.nanos())) {

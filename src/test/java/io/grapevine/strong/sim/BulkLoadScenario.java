@@ -1,0 +1,51 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.MembershipOperatorLaws.holds;
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.cache.WriteOptions;
+import io.grapevine.strong.sim.Deployment.Layout;
+import io.grapevine.testkit.TestSize;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** 512 connections write more batches at once than the network carries in a second. */
+final class BulkLoadScenario {
+
+    private static final int CONNECTIONS = 512;
+
+    @Test
+    void noAnswerIsMarkedAndSingleWritesStayQuick() {
+        holds(TestSize.seed(1), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                deployment.cluster.network.setLatency(8 * MILLI);
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                run.clients.run(SECOND);
+                BulkLoad load = new BulkLoad(run, CONNECTIONS + 20);
+                load.connect(run.process(0), CONNECTIONS);
+
+                List<Long> durations = new ArrayList<>();
+                run.demandNoMarks(() -> run.await("the load does not end", () -> {
+                    writeOne(run, durations);
+                    return load.isDone();
+                }));
+
+                assertThat(load.markedCount()).isZero();
+                assertThat(durations).hasSizeGreaterThan(5).allMatch(nanos -> nanos < 500 * MILLI);
+            }
+        });
+    }
+
+    private static void writeOne(FreshnessOperator run, List<Long> durations) {
+        long beganNanos = run.simulator.nanos();
+        SimulatedRequest request = run.clients.requestAt(run.process(0));
+        request.begin(true, () -> {
+            run.process(0).cache().put("single".getBytes(UTF_8), new byte[10], WriteOptions.DEFAULT);
+            request.reply(isMarked -> durations.add(run.simulator.nanos() - beganNanos));
+        });
+    }
+}
