@@ -180,6 +180,24 @@ final class StaleNodeTest {
     }
 
     @Test
+    void theRetryOfAWriteThatNoMajorityHoldsFailsToo() throws Exception {
+        start(3);
+        soon().until(() -> !call("PUT /v1/entries/removed", "v").contains(STALE));
+        freeze(1);
+        freeze(2);
+        soon().until(() -> call("GET /v1/entries/removed", "").contains(STALE));
+        String acks = "Grapevine-Acks: majority";
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(call("DELETE /v1/entries/removed", "", acks)).startsWith("http/1.1 504");
+            assertThat(call("PUT /v1/entries/created", "v", acks, "If-None-Match: *"))
+                    .startsWith("http/1.1 504");
+        }
+        assertThat(call("POST /v1/batch/delete", "{\"entries\":[{\"key\":\"removed\"}]}", acks))
+                .contains("\"status\":504");
+        assertThat(call("DELETE /v1/entries/removed", "")).startsWith("http/1.1 404").contains(STALE);
+    }
+
+    @Test
     void aNodeWhosePeersAreSilentMarksItsAnswersAndLetsItsClientsGo() throws Exception {
         start(3);
         try (Connection touches = new Connection();

@@ -116,6 +116,8 @@ final class BatchWrite {
             WriteResult result = cache.router().tryHere(writeOf(item));
             if (result == null) {
                 forLeader.add(item);
+            } else if (!result.isDone() && ConsistentRequests.isUnconfirmed(exchange, asked)) {
+                results.refuse(item, 504, ConsistentRequests.UNCONFIRMED_RETRY);
             } else {
                 hasForgottenWrite |= result.isDone();
                 onResult(item, result);

@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 /** Answers requests that ask for more than the word of one node, see {@link ConsistencyHeaders}. For one event loop. */
 public final class ConsistentRequests {
 
+    /** The detail of the 504 for a write that {@linkplain #isUnconfirmed is unconfirmed}. */
+    public static final String UNCONFIRMED_RETRY = "the write has changed nothing on this node, but the node is stale,"
+            + " so the members that Grapevine-Acks asks for may not agree; retry later, or ask another node";
+
     /** The most requests that wait until this node has caught up. */
     private static final int MAX_WAITING = 1_024;
 
@@ -68,7 +72,10 @@ public final class ConsistentRequests {
      */
     public void write(HttpExchange exchange, ConsistencyHeaders asked, KeyOwner owner, EntryWrite write, Consumer<WriteResult> answer) {
         Consumer<WriteResult> then = result -> {
-            // The removal of a missing key has no copies to count, and waits as it does without the header.
+            if (!result.isDone() && isUnconfirmed(exchange, asked)) {
+                exchange.refuse(504, UNCONFIRMED_RETRY);
+                return;
+            }
             List<WriteResult> written = result.isDone() ? List.of(result) : List.of();
             List<String> missed = new ArrayList<>(0);
             awaitAcks(exchange, asked, written, (index, reason) -> missed.add(reason), () -> {
@@ -89,6 +96,16 @@ public final class ConsistentRequests {
             WriteResult merged = cache.router().tryHere(owner, write.as(exchange.attempt()));
             return merged != null ? () -> then.accept(merged) : () -> exchange.write(KeyOwner.STRONG, write, then);
         }));
+    }
+
+    /**
+     * Whether a write that has changed nothing must fail. It has no copies to count, and may be the retry of one that
+     * only this node holds. A fresh node rules that out, because its reply waits for the key's unacknowledged changes.
+     */
+    public static boolean isUnconfirmed(HttpExchange exchange, @Nullable ConsistencyHeaders asked) {
+        Acks acks = asked == null ? null : asked.acks();
+        boolean needsPeers = acks != null && acks != Acks.LIVING && !acks.equals(Acks.of(1));
+        return needsPeers && exchange.requestWait().isMarked();
     }
 
     /**
