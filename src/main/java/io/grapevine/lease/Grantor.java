@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Grants leases and permits, to this node as to its peers. No run holds a lease while a permit leaves it out. */
 final class Grantor {
 
-    /** A notice that its writer does not repeat ends after this time. */
+    /** A notice or a claim that is not repeated ends after this time. */
     private static final long NOTICE_NANOS = 400_000_000L;
 
     private static final int NO_TERM = 0;
@@ -40,23 +40,36 @@ final class Grantor {
         long noticeUntilNanos;
         long deadlineNanos;
 
+        boolean hasSeat;
+        /** Until when writers without a seat get no further permit that leaves this run out. */
+        long claimUntilNanos;
+
         Holder(long run, long nanos) {
             this.run = run;
             leaseUntilNanos = nanos;
             permitUntilNanos = nanos;
             noticeUntilNanos = nanos;
+            claimUntilNanos = nanos;
         }
 
         boolean hasLease(Now now) {
             return now.nanos() - leaseUntilNanos < 0;
         }
 
+        boolean hasClaim(Now now) {
+            return now.nanos() - claimUntilNanos < 0;
+        }
+
         boolean excludes(Now now, long other) {
             return now.nanos() - permitUntilNanos < 0 && !permitted.contains(other);
         }
 
-        boolean hasGivenNotice(Now now, long other) {
-            return now.nanos() - noticeUntilNanos < 0 && !current.contains(other);
+        boolean hasGivenNotice(Now now, Holder other) {
+            return now.nanos() - noticeUntilNanos < 0 && !current.contains(other.run) && !yieldsTo(other);
+        }
+
+        boolean yieldsTo(Holder other) {
+            return other.hasSeat && !hasSeat;
         }
 
         void revoke(Now now) {
@@ -86,6 +99,7 @@ final class Grantor {
             return null;
         }
         holder.requestNumber = request.number();
+        holder.hasSeat = group.hasSeat(sender);
         Set<Long> listed = new LinkedHashSet<>(request.current());
         listed.addAll(request.overdue());
         if (holder.hasLease(now)) {
@@ -95,6 +109,8 @@ final class Grantor {
         holder.noticeUntilNanos = now.nanos();
         if (request.leaseMillis() == 0) {
             holder.revoke(now);
+        } else if (isExcludedOnlyByUnseated(now, holder)) {
+            holder.claimUntilNanos = now.nanos() + NOTICE_NANOS;
         }
 
         int millis = LeaseMessage.toMillis(allowedNanos(now, holder, request));
@@ -126,17 +142,30 @@ final class Grantor {
         for (Holder writer : holders.values()) {
             if (writer.excludes(now, holder.run)) {
                 return 0;
-            } else if (writer.hasGivenNotice(now, holder.run)) {
+            } else if (writer.hasGivenNotice(now, holder)) {
                 nanos = Math.min(nanos, Math.max(0, writer.deadlineNanos - now.nanos()));
             }
         }
         return nanos;
     }
 
+    private boolean isExcludedOnlyByUnseated(Now now, Holder holder) {
+        boolean isExcluded = false;
+        for (Holder other : holders.values()) {
+            if (other.excludes(now, holder.run)) {
+                if (!other.yieldsTo(holder)) {
+                    return false;
+                }
+                isExcluded = true;
+            }
+        }
+        return isExcluded;
+    }
+
     private void takeNotice(Now now, Holder writer, Request request) {
         if (request.noticeMillis() != Request.NO_NOTICE
                 && request.current().contains(ownRun())
-                && holders.values().stream().noneMatch(other -> other.hasGivenNotice(now, writer.run))) {
+                && holders.values().stream().noneMatch(other -> other.hasGivenNotice(now, writer))) {
             writer.current = request.current();
             writer.noticeUntilNanos = now.nanos() + NOTICE_NANOS;
             writer.deadlineNanos = now.nanos() + LeaseMessage.toNanos(request.noticeMillis());
@@ -152,6 +181,8 @@ final class Grantor {
                 .filter(other -> !listed.contains(other.run))
                 .toList();
         if (excluded.stream().anyMatch(other -> other.hasLease(now) && !ended.contains(other.run))) {
+            return false;
+        } else if (excluded.stream().anyMatch(other -> writer.yieldsTo(other) && other.hasClaim(now))) {
             return false;
         }
         excluded.forEach(other -> other.revoke(now));

@@ -1,6 +1,7 @@
 package io.grapevine.lease;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MemberRecord;
@@ -33,6 +34,7 @@ final class LeaseGroup {
 
     private @Nullable Roster counted;
     private Seats seats = Seats.NONE;
+    private List<String> seatNames = List.of();
     private Seats allSeats = Seats.NONE;
     private List<MemberRecord> peers = List.of();
     private boolean isSupported;
@@ -56,6 +58,7 @@ final class LeaseGroup {
         Seats before = seats;
         counted = roster.current();
         seats = roster.regionSeats();
+        seatNames = seats.names();
         allSeats = roster.seats();
         MemberRecord self = membership.self();
         List<MemberRecord> all = membership.peers();
@@ -88,6 +91,12 @@ final class LeaseGroup {
 
     Seats seats() {
         return seats;
+    }
+
+    /** Whether a run, which may be this node's, is living and has a seat in the region. */
+    boolean hasSeat(Origin run) {
+        MemberRecord member = run.equals(membership.self().origin()) ? membership.self() : membership.peer(run);
+        return member != null && seatNames.contains(member.name());
     }
 
     /** The seats of all regions. */

@@ -29,6 +29,9 @@
  * fresh, because the deadline moves on with each write that it acknowledges. If two nodes give notice of each other, a
  * grantor follows the first. Safety does not depend on notices.
  *
+ * <p>A member without a seat never makes one with a seat stale. Its notices do not shorten a seat's lease, and its
+ * permit is not renewed while a seat that it leaves out asks for a lease.
+ *
  * <h2>Restarts and changes of the roster</h2>
  *
  * <ul>

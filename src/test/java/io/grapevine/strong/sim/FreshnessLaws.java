@@ -51,6 +51,45 @@ final class FreshnessLaws {
         });
     }
 
+    /** The application writes first, so its notice is the first one. An idle server has no lease to defend. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aMemberWithoutASeatNeverMakesAServerStale(boolean isServerIdle) {
+        with(3, run -> {
+            Machine application = run.deployment.addApplication();
+            application.start();
+            if (isServerIdle) {
+                run.clients.idle.add(run.machine(0));
+                run.simulator.run(65 * SECOND);
+            }
+            run.clients.read(5 * SECOND);
+            run.cut(BOTH, "one link", link(run.machine(0), application));
+            run.clients.resetCounts();
+            run.clients.write(run.process(3), "plain-0", Kind.PUT, 0);
+            run.clients.read(3 * SECOND);
+            run.clients.idle.clear();
+            run.clients.run(8 * SECOND);
+            assertThat(run.clients.marking).containsOnly(application);
+            run.recover();
+        });
+    }
+
+    @Test
+    void aMemberWithoutASeatSkipsAServerThatIsCutOffFromAll() {
+        with(3, run -> {
+            run.deployment.addApplication().start();
+            run.clients.read(5 * SECOND);
+            run.clients.idle.add(run.machine(0));
+            run.deployment.cutOff(List.of(run.machine(0)));
+            run.demandNoMarks(() -> {
+                for (int count = 0; count < 10; count++) {
+                    run.clients.write(run.process(3), "plain-0", Kind.PUT, 0);
+                    run.clients.read(500 * MILLI);
+                }
+            });
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void onlyTheNodeThatCannotSendOrReceiveIsStale(boolean isMute) {
