@@ -67,6 +67,13 @@ spec:
           annotations:
             summary: "{{ $labels.job }} loses its majority if the machine {{ $labels.machine }} fails"
             runbook_url: docs/RUNBOOK.md#grapevinesharedmachine
+        - alert: GrapevineMemberSlow
+          expr: max by (job, namespace, member) (max_over_time(grapevine_member_slow[2m])) > 0
+          for: 5m
+          labels: { severity: warning }
+          annotations:
+            summary: "{{ $labels.member }} keeps delaying the writes of {{ $labels.job }}"
+            runbook_url: docs/RUNBOOK.md#grapevinememberslow
         - alert: GrapevinePeerBehind
           expr: grapevine_peer_behind_seconds > 10
           for: 2m

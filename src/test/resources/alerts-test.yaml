@@ -24,6 +24,21 @@ tests:
       - { eval_time: 30m, alertname: GrapevineReplicasDiffer }
       - { eval_time: 30m, alertname: GrapevineSnapshotsFail }
 
+  - name: one member stays slow, and another is slow for a minute
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_member_slow{job="g",namespace="shop",instance="a",member="b"}', values: "1 1 stale" }
+      - { series: 'grapevine_member_slow{job="g",namespace="shop",instance="a",member="c"}', values: "1x20" }
+      - { series: 'grapevine_member_slow{job="g",namespace="shop",instance="b",member="c"}', values: "1x20" }
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: GrapevineMemberSlow
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, member: c, severity: warning }
+            exp_annotations:
+              summary: "c keeps delaying the writes of g"
+              runbook_url: docs/RUNBOOK.md#grapevinememberslow
+
   - name: all nodes of one cluster are gone, and the other goes on
     interval: 1m
     input_series:

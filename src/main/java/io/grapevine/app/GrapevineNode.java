@@ -8,6 +8,7 @@ import io.grapevine.app.meters.HttpsMetrics;
 import io.grapevine.app.meters.MachineMetrics;
 import io.grapevine.app.meters.PortMetrics;
 import io.grapevine.app.meters.ReadMetrics;
+import io.grapevine.app.meters.SlowMemberMetrics;
 import io.grapevine.app.meters.TrafficMetrics;
 import io.grapevine.base.Address;
 import io.grapevine.base.Keyring;
@@ -159,6 +160,7 @@ public final class GrapevineNode {
         PortMetrics.bind(all, gossip.socketCounters(), gossip.streamCounters());
         DiskMetrics.bind(all, disk);
         MachineMetrics.bind(all, config.name(), core.deployment().machine(), parts.raftGroup());
+        SlowMemberMetrics.bind(all, driver);
         AccessMetrics.bind(all, core.access(), StartupWarnings.isOpen(config));
         HttpsMetrics.bind(all, ports.http());
         FeedMetrics.bind(all, ports.http().feeds());

@@ -178,6 +178,11 @@ public final class FreshnessLease implements WritePermit {
                 && now.nanos() - grants.regionUntilNanos() < 0;
     }
 
+    /** Who takes part, as of the last call of {@link #applies}. */
+    LeaseGroup group() {
+        return group;
+    }
+
     // ---- the permit
 
     @Override

@@ -89,6 +89,11 @@ final class LeaseGroup {
         return isAlone;
     }
 
+    /** The peers in the region, as of the last {@link #recount}. */
+    List<MemberRecord> peers() {
+        return peers;
+    }
+
     Seats seats() {
         return seats;
     }

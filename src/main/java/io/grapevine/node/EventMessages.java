@@ -80,6 +80,13 @@ final class EventMessages {
         };
     }
 
+    static NodeEvent slowMember(String name, boolean isSlow) {
+        return isSlow
+                ? new NodeEvent(Level.WARN, "member-slow", name + " keeps delaying writes much more than a majority"
+                        + " does. Check its CPU, its garbage collection and its network")
+                : new NodeEvent(Level.INFO, "member-slow-ended", name + " no longer counts as slow");
+    }
+
     static NodeEvent awaitsMembers() {
         return new NodeEvent(Level.INFO, "awaits-members",
                 "all other members are dead. This node waits a few seconds for one to return and take its writes before it stops");

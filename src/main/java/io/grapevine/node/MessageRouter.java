@@ -5,6 +5,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.lease.FreshnessLease;
+import io.grapevine.lease.SlowMembers;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
@@ -42,6 +43,7 @@ final class MessageRouter {
     private final ClusterClock clock;
     private final RosterKeeper roster;
     private final FreshnessLease lease;
+    private final SlowMembers slowMembers;
     private final RemovalTransfers transfers;
     private final Seams seams;
     private final ReleaseCheck releases;
@@ -62,6 +64,7 @@ final class MessageRouter {
         this.clock = parts.clock;
         this.roster = parts.roster;
         this.lease = parts.lease;
+        this.slowMembers = parts.slowMembers;
         this.transfers = parts.transfers;
         this.seams = parts.seams;
         this.releases = parts.releases;
@@ -129,6 +132,8 @@ final class MessageRouter {
                     }
                     replication.onMessage(now, from, envelope.sender(), ofReplication);
                 });
+            } else if (message instanceof LeaseMessage.SlowPeers report) {
+                slowMembers.onReport(now, envelope.sender(), report);
             } else if (message instanceof LeaseMessage ofLease && !own && membership.connected()) {
                 apply(message, () -> lease.onMessage(now, envelope.sender(), ofLease));
             } else if (message instanceof PathMessage ofPath && !own && membership.connected()) {
@@ -198,6 +203,7 @@ final class MessageRouter {
             return sender != null;
         }
         streams.onEnvelope(stream, envelope);
+        replication.replies().delays().onReceived(frame.length());
         followClock(now, envelope, 0);
         for (NodeMessage message : envelope.messages()) {
             counters.onReceived(message);

@@ -191,6 +191,11 @@ public final class Node {
         return roster.view();
     }
 
+    /** The names of the members that keep delaying writes, which may include this node. */
+    public List<String> slowMembers() {
+        return parts.slowMembers.names();
+    }
+
     /** The members as this node sees them. */
     public ClusterMembers members() {
         return members;
@@ -646,6 +651,7 @@ public final class Node {
     /** Renews the lease, and releases the replies that may leave. {@link #pollDatagram} does that too. */
     public void advanceLease(Now now) {
         replication.replies().advance(now);
+        parts.slowMembers.advance(now);
         parts.lease.advance(now);
         replication.replies().advance(now);
     }

@@ -5,6 +5,7 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.lease.FreshnessLease;
+import io.grapevine.lease.SlowMembers;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
 import io.grapevine.protocol.EnvelopeCodec;
@@ -31,6 +32,7 @@ final class NodeParts {
     final Replication replication;
     final RosterKeeper roster;
     final FreshnessLease lease;
+    final SlowMembers slowMembers;
     final EndedValues endedValues;
     final RemovalTransfers transfers;
     final Seams seams;
@@ -88,6 +90,8 @@ final class NodeParts {
                 roster, transfers, counters);
         lease = new FreshnessLease(map, membership, roster.view(), replication, outbound::reply, now);
         replication.replies().setPermit(lease);
+        slowMembers = new SlowMembers(map, membership, roster.view(), replication.replies().delays(), lease,
+                outbound::reply, (name, isSlow) -> events.add(EventMessages.slowMember(name, isSlow)), now);
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

@@ -16,6 +16,7 @@ import java.util.List;
  *     1 if it asks for a permit; the current, the overdue and the ended runs, each list after a {@code u8} count
  * <li>68: {@code LEASE_REPLY}: length; the {@code run} and the {@code number} of the request; lease in milliseconds,
  *     {@code u16}; term, {@code u32}; digest, {@code u64}; {@code u8} with 1 for a permit and 2 for a loaded grantor
+ * <li>69: {@code SLOW_PEERS}: length; the runs that delay the sender's writes, after a {@code u8} count
  * </ul>
  */
 public sealed interface LeaseMessage extends NodeMessage {
@@ -136,6 +137,30 @@ public sealed interface LeaseMessage extends NodeMessage {
             out.fixed32(term);
             out.fixed64(digest);
             out.u8((isPermitted ? 1 : 0) | (isLoaded ? 2 : 0));
+        }
+    }
+
+    /** Names the runs that keep delaying the sender's writes. It finds all other members of its region fast enough. */
+    record SlowPeers(List<Long> runs) implements LeaseMessage {
+
+        static SlowPeers read(ByteReader in) throws MalformedDatagramException {
+            long length = in.varint(1, in.remaining());
+            SlowPeers report = new SlowPeers(Request.runs(in));
+            if (report.length() != length) {
+                throw in.malformed("a list of slow peers of " + report.length() + " bytes with the length " + length);
+            }
+            return report;
+        }
+
+        void write(ByteWriter out) {
+            out.varint(length());
+            out.u8(runs.size());
+            out.countMemory(Request.memoryOf(runs.size()));
+            runs.forEach(run -> writeRun(out, run));
+        }
+
+        private int length() {
+            return 1 + RUN_BYTES * runs.size();
         }
     }
 

@@ -81,6 +81,7 @@ final class MessageCodec {
             case ROSTER -> ((RosterMessage) message).write(out);
             case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
             case LEASE_REPLY -> ((LeaseMessage.Reply) message).write(out);
+            case SLOW_PEERS -> ((LeaseMessage.SlowPeers) message).write(out);
             case REMOVALS -> ((RemovalsMessage) message).write(out);
             case PATH -> ((PathMessage) message).write(out);
         }
@@ -131,6 +132,7 @@ final class MessageCodec {
             case ROSTER -> RosterMessage.read(in);
             case LEASE_REQUEST -> LeaseMessage.Request.read(in);
             case LEASE_REPLY -> LeaseMessage.Reply.read(in);
+            case SLOW_PEERS -> LeaseMessage.SlowPeers.read(in);
             case REMOVALS -> RemovalsMessage.read(in);
             case PATH -> PathMessage.read(in);
         };

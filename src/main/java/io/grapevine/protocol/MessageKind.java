@@ -45,6 +45,7 @@ public enum MessageKind {
     ROSTER(66, RosterMessage.class),
     LEASE_REQUEST(67, LeaseMessage.Request.class),
     LEASE_REPLY(68, LeaseMessage.Reply.class),
+    SLOW_PEERS(69, LeaseMessage.SlowPeers.class),
     REMOVALS(70, RemovalsMessage.class),
     KEY_VERSIONS(71, ReplicationMessage.KeyVersions.class),
     // 72 is the code of CreationsCodec.

@@ -32,6 +32,7 @@ export function stateOf(node) {
       return {kind: 'quiet', text: 'has left'};
     default:
       return !node.ready ? {kind: 'late', text: 'catching up'}
+          : node.slow ? {kind: 'late', text: 'slow'}
           : node.voter && node.voter.state !== 'in-step' ? {kind: 'late', text: node.voter.state === 'missing' ? 'missing as a voter' : voterStateOf(node.voter).text}
           : node.behind > 0 ? {kind: 'late', text: `${counted(node.behind, 'write')} behind`}
           : {kind: 'good', text: node.isSelf ? 'this node' : node.onTheWay > 0 ? `${counted(node.onTheWay, 'write')} in flight` : 'in sync'};
@@ -46,7 +47,7 @@ export function addressOf(node) {
 
 /** Whether somebody should look at it, worst first. */
 export function worry(node) {
-  return ['dead', 'suspect', 'alive', 'left'].indexOf(node.state) * 4 + (node.state !== 'alive' ? 0 : !node.ready ? 0 : node.behind > 0 ? 1 : 2);
+  return ['dead', 'suspect', 'alive', 'left'].indexOf(node.state) * 4 + (node.state !== 'alive' ? 0 : !node.ready || node.slow ? 0 : node.behind > 0 ? 1 : 2);
 }
 
 /**
@@ -75,6 +76,10 @@ export function headline(nodes, self, strong) {
   }
   if (late.length > 0) {
     return late.length === 1 ? `${late[0].name} is catching up` : `${late.length} of ${counted(there.length, 'node')} are catching up`;
+  }
+  const slow = there.filter(node => node.slow);
+  if (slow.length > 0) {
+    return slow.length === 1 ? `${slow[0].name} is slow` : `${slow.length} of ${counted(there.length, 'node')} are slow`;
   }
   // A voter can be missing although gossip has forgotten it, or has never known it.
   if (strong && strong.state !== 'healthy') {

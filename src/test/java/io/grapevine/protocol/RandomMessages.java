@@ -166,6 +166,8 @@ public final class RandomMessages {
             case LEASE_REPLY -> new LeaseMessage.Reply(random.nextLong(1L << 48), random.nextLong(),
                     random.nextInt(65_536), random.nextInt(), random.nextLong(), random.nextBoolean(),
                     random.nextBoolean());
+            case SLOW_PEERS ->
+                new LeaseMessage.SlowPeers(random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList());
             case ROSTER -> {
                 RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(4)];
                 byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300) : 0];

@@ -126,6 +126,7 @@ final class Samples {
             case LEASE_REQUEST -> new LeaseMessage.Request(
                     7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));
             case LEASE_REPLY -> new LeaseMessage.Reply(0xfedc_ba98_7654L, 7, 750, 2, -5, true, false);
+            case SLOW_PEERS -> new LeaseMessage.SlowPeers(List.of(1L, 0xfedc_ba98_7654L));
             case ROSTER -> new RosterMessage(RosterMessage.Type.STATE, 0xfedc_ba98_7654L, ByteBuffer.allocate(4));
             case REMOVALS -> new RemovalsMessage(RemovalsMessage.Type.UPDATE, LongBuffer.wrap(new long[] {-2, 4_711}));
             case PATH -> new PathMessage(PathMessage.Type.PROBE, 5);

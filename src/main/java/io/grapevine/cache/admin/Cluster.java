@@ -10,6 +10,7 @@ import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
 import io.grapevine.protocol.MemberState;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,6 +82,11 @@ public final class Cluster {
     /** For how long each member has been dead, or has been gone since it left. */
     public Map<Origin, Long> goneNanos() {
         return driver.call((node, now) -> node.members().goneNanos(now));
+    }
+
+    /** The names of the members that keep delaying writes, which may include this node. */
+    public List<String> slowMembers() {
+        return driver.call((node, now) -> node.slowMembers());
     }
 
     /** Whether the node has the entries of its cluster, and can take clients. */

@@ -80,7 +80,7 @@ public final class AdminRoutes {
     private void viewCluster(HttpExchange exchange) {
         byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(),
                 cluster.reportedStaleness(), loop.cache().router().gate().syncsWrites(), cluster.roster(),
-                routes.clusterFields());
+                cluster.slowMembers(), routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 

@@ -35,7 +35,8 @@ final class ClusterJson {
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Staleness staleness, boolean syncsWrites, RosterReport roster, Collection<JsonText.Content> fieldsOfParts) {
+            Staleness staleness, boolean syncsWrites, RosterReport roster, List<String> slowNames,
+            Collection<JsonText.Content> fieldsOfParts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
             writeSelf(json, view, staleness, syncsWrites);
@@ -47,6 +48,7 @@ final class ClusterJson {
                 json.writeStringField("name", member.name());
                 json.writeStringField("origin", member.origin().toString());
                 writeState(json, member, member.ready());
+                json.writeBooleanField("slow", slowNames.contains(member.name()));
                 writeRoundTrip(json, roundTripNanos.get(member.origin()));
                 writeLag(json, lags.get(member.origin()));
                 Long gone = goneNanos.get(member.origin());

@@ -12,6 +12,7 @@ public enum Check {
     MEMBER_DOWN,
     NO_ANSWER,
     NOT_READY,
+    MEMBER_SLOW,
     VOTER_SHORT,
     WRITES_REFUSED,
     ABSENT_MEMBER,

@@ -62,6 +62,7 @@ final class Doctor {
         reports.values().forEach(report -> findings.addAll(report.findings()));
         RosterReport roster = driver.call((node, now) -> RosterReport.of(node));
         checkMembers(replies, roster, udpBlocked, findings);
+        findings.addAll(driver.call((node, now) -> SlowMemberCheck.examine(node)));
         strong.examine(findings);
         MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),
                 driver.call((node, now) -> node.roster().members().size()), strong.voters(), findings);

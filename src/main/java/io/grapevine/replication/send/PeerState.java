@@ -34,6 +34,9 @@ public final class PeerState {
     long lastMissedWait;
     /** Whether {@link ReplyWaits#listPeers} has promised that writes wait for the peer. */
     boolean isListed;
+    /** For how long the peer has delayed writes lately, and whether that makes it slow ({@link PeerDelays}). */
+    double lateNanos;
+    boolean isSlow;
     /** Whether the peer has announced the end of its process. */
     public boolean hasStopped;
     /** When its host closed an open connection and refused a new one; {@code NEVER} if it accepts them. */

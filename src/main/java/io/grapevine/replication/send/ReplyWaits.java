@@ -25,6 +25,7 @@ public final class ReplyWaits {
     private final PeerTable peerTable;
     private final Regions regions;
     private final ReplicationCounters counters;
+    private final PeerDelays delays;
     /** The replies that wait, the oldest first. One that is done may stay until it is the first. */
     private final ArrayDeque<PendingReply> waits = new ArrayDeque<>();
     /** Those that wait only for the permit. */
@@ -48,6 +49,7 @@ public final class ReplyWaits {
         this.peerTable = peerTable;
         this.regions = regions;
         this.counters = counters;
+        delays = new PeerDelays(regions, counters);
     }
 
     public void setPermit(WritePermit permit) {
@@ -143,6 +145,10 @@ public final class ReplyWaits {
         PeerState peer = peerTable.get(origin);
         PendingReply oldest = oldest();
         return peer != null && oldest != null && peer.deltaQueue != null && peer.deltaQueue.holdsBack(oldest);
+    }
+
+    public PeerDelays delays() {
+        return delays;
     }
 
     /** Increases whenever replies stop waiting for a peer. */

@@ -17,12 +17,16 @@ final class Network {
     /** @param blocks tells for a sender and a receiver whether their packets are dropped */
     record Cut(Set<Protocol> protocols, BiPredicate<Machine, Machine> blocks) {}
 
+    /** @param applies tells for a sender and a receiver whether their packets take that much longer */
+    record Delay(long nanos, BiPredicate<Machine, Machine> applies) {}
+
     /** How much longer than usual a delayed packet takes at most. */
     private static final int MAX_DELAY_FACTOR = 30;
 
     private final Simulator simulator;
     private long latencyNanos;
     private final List<Cut> cuts = new ArrayList<>();
+    private final List<Delay> delays = new ArrayList<>();
     /** The share of packets that are delayed for long, and of datagrams that are lost or duplicated. */
     private double roughness;
     private long streamDelayNanos;
@@ -73,6 +77,19 @@ final class Network {
         cuts.add(cut);
     }
 
+    void add(Delay delay) {
+        delays.add(delay);
+    }
+
+    /** By how much a slow link delays the packets of both protocols. */
+    long linkDelayNanos(Machine from, Machine to) {
+        long nanos = 0;
+        for (Delay delay : delays) {
+            nanos += from != to && delay.applies.test(from, to) ? delay.nanos : 0;
+        }
+        return nanos;
+    }
+
     /** A firewall answers the segments for a machine with resets, and drops all its other packets. */
     void reject(Machine machine) {
         rejecting = machine;
@@ -89,6 +106,7 @@ final class Network {
 
     void heal() {
         cuts.clear();
+        delays.clear();
         rejecting = null;
         roughness = 0;
         streamDelayNanos = 0;
@@ -119,12 +137,12 @@ final class Network {
             return;
         }
         long sentNanos = simulator.nanos();
-        simulator.after(nextDelayNanos(), () -> {
+        simulator.after(nextDelayNanos() + linkDelayNanos(from, to), () -> {
             lastSentNanos.put(List.of(from, to), sentNanos);
             delivery.run();
         });
         if (simulator.chance(roughness)) {
-            simulator.after(nextDelayNanos(), delivery);
+            simulator.after(nextDelayNanos() + linkDelayNanos(from, to), delivery);
         }
     }
 }

@@ -43,7 +43,8 @@ final class Pipe {
     }
 
     void send(int bytes, Runnable delivery) {
-        inFlight.add(new Segment(simulator.nanos(), simulator.nanos() + network.nextDelayNanos() + network.streamDelayNanos(), bytes, delivery));
+        long delayNanos = network.nextDelayNanos() + network.streamDelayNanos() + network.linkDelayNanos(from, to);
+        inFlight.add(new Segment(simulator.nanos(), simulator.nanos() + delayNanos, bytes, delivery));
         inFlightBytes += bytes;
         if (!isSending) {
             sendNext();
