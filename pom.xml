@@ -1116,6 +1116,7 @@
                 <include>io/grapevine/config/SourceConfig.java</include>
                 <include>io/grapevine/config/StrongConfig.java</include>
                 <include>io/grapevine/config/TlsConfig.java</include>
+                <include>io/grapevine/config/WhenSlow.java</include>
                 <include>io/grapevine/config/WhenStale.java</include>
                 <include>io/grapevine/config/WithoutQuorum.java</include>
               </sourceFileIncludes>

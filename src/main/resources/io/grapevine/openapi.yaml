@@ -2098,6 +2098,7 @@ components:
         org: {type: [string, 'null']}
         labels: {type: array, items: {type: string}}
         slow: {type: boolean, description: Whether the member keeps delaying writes much more than a majority does.}
+        standby: {type: boolean, description: Whether the member fails its readiness probe because it was slow.}
         roundTripSeconds: {type: [number, 'null'], format: double}
         behind: {anyOf: [{$ref: '#/components/schemas/Lag'}, {type: 'null'}]}
         goneSeconds: {type: integer, format: int64, description: For how long it has been dead or gone.}

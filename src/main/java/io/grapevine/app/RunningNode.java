@@ -2,6 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.config.WhenSlow;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,10 @@ public record RunningNode(String name, HostPort http, boolean https, HostPort re
         StandaloneNode started = StandaloneNode.start(config, file, warmUpNanos);
         HeapHeadroom.install();
         GrapevineNode node = started.node();
+        // Redis clients see no stale mark. Nor does a program that embeds a node, which does not start it here.
+        if (config.gossip().whenSlow() == WhenSlow.STANDBY && !config.redis().enabled()) {
+            node.driver().run((replica, now) -> replica.standby().allow(drainNanos));
+        }
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),
                 node.reloader(), () -> {
                     node.drain(drainNanos).otherwiseEmpty().toCompletionStage().toCompletableFuture().join();

@@ -253,7 +253,15 @@ public final class ConfigReader {
                 labels(section),
                 section.numberOrNull("bootstrapExpect", GossipConfig.BOOTSTRAP_EXPECT),
                 section.durationOrNever("forgetAfter", GossipConfig.DEFAULT_FORGET_AFTER, GossipConfig.FORGET_AFTER),
-                section.flag("generatedName", false)));
+                section.flag("generatedName", false),
+                whenSlow(section)));
+    }
+
+    private static WhenSlow whenSlow(ConfigSection section) {
+        WhenSlow written = section.choiceOrNull("whenSlow", "stay", WhenSlow::of, WhenSlow.ALLOWED);
+        WhenSlow chosen =
+                written != null ? written : section.variableOrNull(WhenSlow.VARIABLE, WhenSlow::of, WhenSlow.ALLOWED);
+        return Objects.requireNonNullElse(chosen, WhenSlow.STAY);
     }
 
     private static List<String> labels(ConfigSection section) {

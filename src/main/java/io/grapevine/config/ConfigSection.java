@@ -228,6 +228,16 @@ final class ConfigSection {
         return choice;
     }
 
+    /** The choice in an environment variable; null if that is blank or wrong. */
+    <T> @Nullable T variableOrNull(String variable, Function<String, @Nullable T> parse, String allowed) {
+        String text = environment.getOrDefault(variable, "").strip();
+        T choice = text.isEmpty() ? null : parse.apply(text);
+        if (choice == null && !text.isEmpty()) {
+            problems.add(variable, '"' + text + '"', allowed);
+        }
+        return choice;
+    }
+
     /** Adds an error if this field is null, for a field that may be null only together with others. */
     void refuseNull(String name, String allowed) {
         JsonNode node = object.path(name);

@@ -51,6 +51,8 @@ import org.jspecify.annotations.Nullable;
  *     Null stands for {@code never}.
  * @param generatedName whether the node's name may change at its next start. Such a node does not count towards a
  *     majority while three others do. Default false, unless Grapevine has generated the name.
+ * @param whenSlow what the node does when it keeps delaying the writes of the others. A node that has a Redis port or
+ *     runs inside a Java program always stays. Default: the variable {@code GRAPEVINE_WHEN_SLOW}, or else {@code stay}.
  */
 public record GossipConfig(
         String host,
@@ -71,7 +73,8 @@ public record GossipConfig(
         List<String> labels,
         @Nullable Integer bootstrapExpect,
         @Nullable Duration forgetAfter,
-        boolean generatedName) {
+        boolean generatedName,
+        WhenSlow whenSlow) {
 
     static final NumberRange PORT = new NumberRange(0, 65_535);
     static final String ADVERTISE_ALLOWED = HostPort.OPTIONAL_PORT_ALLOWED + ", and no wildcard";
@@ -129,6 +132,32 @@ public record GossipConfig(
         if (forgetAfter != null) {
             FORGET_AFTER.check("gossip.forgetAfter", forgetAfter);
         }
+    }
+
+    /** Creates a config for a node that stays when it is slow. */
+    public GossipConfig(
+            String host,
+            int port,
+            @Nullable HostPort advertise,
+            List<HostPort> seeds,
+            Duration interval,
+            int fanout,
+            Duration probeInterval,
+            Duration probeTimeout,
+            Duration joinTimeout,
+            Duration maxClockDrift,
+            int maxDatagramBytes,
+            boolean connect,
+            @Nullable Secret secret,
+            List<Secret> secrets,
+            @Nullable Secret salt,
+            List<String> labels,
+            @Nullable Integer bootstrapExpect,
+            @Nullable Duration forgetAfter,
+            boolean generatedName) {
+        this(host, port, advertise, seeds, interval, fanout, probeInterval, probeTimeout, joinTimeout, maxClockDrift,
+                maxDatagramBytes, connect, secret, secrets, salt, labels, bootstrapExpect, forgetAfter, generatedName,
+                WhenSlow.STAY);
     }
 
     /** Creates a config with the default {@code forgetAfter}, for a node whose name is not generated. */
@@ -199,7 +228,7 @@ public record GossipConfig(
     /** Alone, on a free port of this machine. */
     GossipConfig forTest() {
         return new GossipConfig("127.0.0.1", 0, null, List.of(), interval, fanout, probeInterval, probeTimeout, joinTimeout, maxClockDrift, maxDatagramBytes,
-                connect, secret, secrets, salt, labels, null, forgetAfter, generatedName);
+                connect, secret, secrets, salt, labels, null, forgetAfter, generatedName, whenSlow);
     }
 
     /** The secrets in use, the one for sending first; empty if the cluster has none. */

@@ -64,6 +64,9 @@ final class HttpVerticle extends VerticleBase {
                 service.loopLag().accept(lateNanos);
                 if (service.cluster().releasesClients()) {
                     endpoint.connections().releaseOld(service.cluster()::releasesClients);
+                    if (service.cluster().closesConnections()) {
+                        endpoint.connections().releaseAll();
+                    }
                 }
             }
             if (dispatcher != null) {

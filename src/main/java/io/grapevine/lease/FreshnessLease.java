@@ -57,6 +57,8 @@ public final class FreshnessLease implements WritePermit {
     /** Whether a write has waited for a permit in vain, and none has arrived since. */
     private boolean isPermitOverdue;
 
+    private boolean isSuspended;
+
     public FreshnessLease(
             OrMap map,
             Membership membership,
@@ -90,6 +92,11 @@ public final class FreshnessLease implements WritePermit {
         wantedUntilNanos = Deadlines.later(wantedUntilNanos, now.nanos() + nanos);
     }
 
+    /** While it is suspended, the node asks for no lease, whatever its clients do. It still grants them. */
+    void setSuspended(boolean isSuspended) {
+        this.isSuspended = isSuspended;
+    }
+
     public void onMembersChanged() {
         group.onMembersChanged();
     }
@@ -119,7 +126,7 @@ public final class FreshnessLease implements WritePermit {
     /** Sends the requests that are due. Most calls take constant time. */
     public void advance(Now now) {
         nextRequestNanos = Deadlines.NEVER;
-        if (!isWanted(now) || !applies(now) || replication.readiness().isStarting()) {
+        if (isSuspended || !isWanted(now) || !applies(now) || replication.readiness().isStarting()) {
             return;
         }
         if (now.nanos() - askedNanos > 2 * RENEWAL_NANOS) {
@@ -164,16 +171,19 @@ public final class FreshnessLease implements WritePermit {
 
     /** Whether the node has not asked for long enough to say that it gets no lease. */
     public boolean isPending(Now now) {
-        return !isWanted(now) || now.nanos() - expectedUntilNanos < 0;
+        return !isSuspended && (!isWanted(now) || now.nanos() - expectedUntilNanos < 0);
     }
 
     /** Whether the node lacks a lease only because it has had no clients. */
     public boolean isDormant(Now now) {
-        return !isHeld(now) && (!isWanted(now) || isWaking && isPending(now));
+        return !isSuspended && !isHeld(now) && (!isWanted(now) || isWaking && isPending(now));
     }
 
     /** Whether majorities of the region and of the cluster reply, with or without a lease. */
     public boolean reachesMajority(Now now) {
+        if (isSuspended) {
+            return roster.reachesMajority();
+        }
         return now.nanos() - grants.answeredNanos() < LeaseGroup.LEASE_NANOS + stretchNanos
                 && now.nanos() - grants.regionUntilNanos() < 0;
     }

@@ -97,6 +97,10 @@ public final class SlowMembers {
         return List.copyOf(names);
     }
 
+    boolean isConfirmed(String name) {
+        return confirmed.contains(name);
+    }
+
     private void review(Now now) {
         String self = membership.self().name();
         List<Long> found = delays

@@ -32,6 +32,12 @@
  * <p>A member without a seat never makes one with a seat stale. Its notices do not shorten a seat's lease, and its
  * permit is not renewed while a seat that it leaves out asks for a lease.
  *
+ * <h2>Slow members</h2>
+ *
+ * <p>A peer that answers within 900 ms is never skipped for lateness, however much it delays each write. {@link
+ * io.grapevine.lease.SlowMembers} finds such a peer, and with {@link io.grapevine.lease.Standby} it steps back by
+ * itself. It lets its lease expire first, so the writers need to give no notice, and the permit makes any skip safe.
+ *
  * <h2>Restarts and changes of the roster</h2>
  *
  * <ul>

@@ -38,6 +38,12 @@ final class LocalMember {
                 record.ready(), record.state(), null, new MemberTraits(traits.capabilities() | bit, traits.labels()));
     }
 
+    void removeCapability(long bit) {
+        MemberTraits traits = Objects.requireNonNull(record.traits());
+        record = record.withTraits(new MemberTraits(traits.capabilities() & ~bit, traits.labels()));
+        announce(record.ready());
+    }
+
     /** To be called just before the new state is announced, which raises the incarnation. */
     void setDisconnected(boolean isDisconnected) {
         MemberTraits traits = record.traits();

@@ -321,6 +321,21 @@ public final class Membership {
         self.addCapability(bit);
     }
 
+    /** Sets or clears a bit of this node's record, and announces that. */
+    public void setCapability(Now now, long bit, boolean isSet) {
+        if (self.record().can(bit) == isSet) {
+            return;
+        } else if (isSet) {
+            self.addCapability(bit);
+        } else {
+            self.removeCapability(bit);
+        }
+        if (connected()) {
+            parts.broadcasts.add(self.record());
+            parts.rounds.schedule(now.nanos());
+        }
+    }
+
     /** Announces {@code LEFT}, and repeats it until the process ends. */
     public void leave(Now now) {
         if (mode != Mode.CONNECTED) {

@@ -3,6 +3,7 @@ package io.grapevine.membership;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -88,13 +89,24 @@ final class RecordMerger {
             }
         } else {
             learnTraits(nowNanos, held, record);
-            onKnown(nowNanos, held, asSuspicion(nowNanos, held, record.traits() == null ? record.withTraits(held.record().traits()) : record, heard), heard);
+            onKnown(nowNanos, held, asSuspicion(nowNanos, held, withKnownTraits(held.record(), record), heard), heard);
         }
     }
 
+    /** A newer record in plain text inherits no standby: its member may have returned, and would not say so again. */
+    private static MemberRecord withKnownTraits(MemberRecord held, MemberRecord record) {
+        MemberTraits known = held.traits();
+        if (record.traits() != null || known == null) {
+            return record;
+        }
+        boolean isNewer = record.incarnation() > held.incarnation();
+        long outdated = isNewer ? MemberTraits.OUT_OF_SERVICE | MemberTraits.ON_STANDBY : 0;
+        return record.withTraits(new MemberTraits(known.capabilities() & ~outdated, known.labels()));
+    }
+
     /**
-     * Takes the traits of a member whose record had none. They change only when it stops or disconnects,
-     * so for a live member it does not matter which record is newer. Records
+     * Takes the traits of a member whose record had none. They change only when it stops, disconnects or goes on
+     * standby, so for a live member it hardly matters which record is newer. Records
      * in plain text come without them, which takes nothing away.
      */
     private void learnTraits(long nowNanos, MemberRow held, MemberRecord record) {

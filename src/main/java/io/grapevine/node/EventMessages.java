@@ -1,12 +1,15 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Address;
+import io.grapevine.lease.Standby;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
 import io.grapevine.node.NodeEvent.Level;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.common.ReplicationEvent;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Turns the events of membership and replication into log messages. */
 final class EventMessages {
@@ -31,7 +34,8 @@ final class EventMessages {
         }
         if (event instanceof MembershipEvent.Updated updated) {
             return new NodeEvent(Level.INFO, "member-updated",
-                    text(updated.member()) + (updated.member().ready() ? " is ready" : " is not ready"));
+                    text(updated.member()) + (updated.member().ready() ? " is ready" : " is not ready")
+                            + (updated.member().can(MemberTraits.OUT_OF_SERVICE) ? ", and on standby" : ""));
         }
         if (event instanceof MembershipEvent.Forgotten forgotten) {
             return new NodeEvent(Level.INFO, "member-forgotten", text(forgotten.member()) + " is forgotten");
@@ -85,6 +89,15 @@ final class EventMessages {
                 ? new NodeEvent(Level.WARN, "member-slow", name + " keeps delaying writes much more than a majority"
                         + " does. Check its CPU, its garbage collection and its network")
                 : new NodeEvent(Level.INFO, "member-slow-ended", name + " no longer counts as slow");
+    }
+
+    static Optional<NodeEvent> of(Standby.Phase phase) {
+        return switch (phase) {
+            case DRAINING -> Optional.of(new NodeEvent(Level.WARN, "standby-began", "this node is slow, so it fails its"
+                    + " readiness probe and lets its clients go. Then writes stop waiting for it"));
+            case SERVING -> Optional.of(new NodeEvent(Level.INFO, "standby-ended", "this node serves clients again"));
+            case CLOSING, EXPIRING, STANDBY, RETURNING -> Optional.empty();
+        };
     }
 
     static NodeEvent awaitsMembers() {

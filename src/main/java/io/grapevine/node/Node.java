@@ -7,6 +7,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.ResolvedSeed;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.lease.Standby;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
@@ -194,6 +195,16 @@ public final class Node {
     /** The names of the members that keep delaying writes, which may include this node. */
     public List<String> slowMembers() {
         return parts.slowMembers.names();
+    }
+
+    /** Takes this node out of service while it is slow. */
+    public Standby standby() {
+        return parts.standby;
+    }
+
+    /** Whether this node is on standby, or on its way there or back. It is {@linkplain #readiness ready} meanwhile. */
+    public boolean isOnStandby() {
+        return parts.standby.phase().isOutOfService();
     }
 
     /** The members as this node sees them. */
@@ -587,6 +598,7 @@ public final class Node {
             roster.onPeer(now, peer);
         }
         parts.transfers.onMembersChanged();
+        parts.standbyPeers.onMember(origin);
         staleness.onMembersChanged();
     }
 
@@ -652,6 +664,8 @@ public final class Node {
     public void advanceLease(Now now) {
         replication.replies().advance(now);
         parts.slowMembers.advance(now);
+        parts.standby.advance(now);
+        parts.standbyPeers.advance(now);
         parts.lease.advance(now);
         replication.replies().advance(now);
     }

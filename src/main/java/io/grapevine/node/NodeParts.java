@@ -6,6 +6,8 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.lease.FreshnessLease;
 import io.grapevine.lease.SlowMembers;
+import io.grapevine.lease.Standby;
+import io.grapevine.lease.StandbyPeers;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipSettings;
 import io.grapevine.protocol.EnvelopeCodec;
@@ -33,6 +35,8 @@ final class NodeParts {
     final RosterKeeper roster;
     final FreshnessLease lease;
     final SlowMembers slowMembers;
+    final Standby standby;
+    final StandbyPeers standbyPeers;
     final EndedValues endedValues;
     final RemovalTransfers transfers;
     final Seams seams;
@@ -92,6 +96,9 @@ final class NodeParts {
         replication.replies().setPermit(lease);
         slowMembers = new SlowMembers(map, membership, roster.view(), replication.replies().delays(), lease,
                 outbound::reply, (name, isSlow) -> events.add(EventMessages.slowMember(name, isSlow)), now);
+        standby = new Standby(membership, roster.view(), lease, slowMembers,
+                phase -> EventMessages.of(phase).ifPresent(events::add), now);
+        standbyPeers = new StandbyPeers(membership, roster.view(), replication.replies(), now);
         releases = new ReleaseCheck(outbound);
         tunnels = new DatagramTunnels(streams);
         paths = new PathProbes(this, settings.maxDatagramBytes(), now);

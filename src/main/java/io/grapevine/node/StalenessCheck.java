@@ -3,6 +3,7 @@ package io.grapevine.node;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.lease.FreshnessLease;
+import io.grapevine.lease.Standby;
 import io.grapevine.membership.Membership;
 import io.grapevine.replication.Replication;
 
@@ -18,6 +19,7 @@ public final class StalenessCheck {
     private final Membership membership;
     private final Replication replication;
     private final FreshnessLease lease;
+    private final Standby standby;
     private final StalenessEstimate estimate;
     private boolean wasReady;
     /** This node has every write that was acknowledged unmarked before this time. */
@@ -27,6 +29,7 @@ public final class StalenessCheck {
         membership = parts.membership;
         replication = parts.replication;
         lease = parts.lease;
+        standby = parts.standby;
         estimate = new StalenessEstimate(parts, lifecycle);
     }
 
@@ -115,9 +118,9 @@ public final class StalenessCheck {
         return freshNanos == Deadlines.NEVER ? Long.MAX_VALUE : Math.max(1, now.nanos() - freshNanos);
     }
 
-    /** Whether the node was unready a moment ago. */
+    /** Whether the node was unready a moment ago, or has stepped back because it is slow. */
     public boolean isUnready() {
-        return estimate.isUnready();
+        return estimate.isUnready() || standby.phase().isOutOfService();
     }
 
     /** Whether this node knows of another one, to which its clients could go. */

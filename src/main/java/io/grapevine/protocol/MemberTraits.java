@@ -4,8 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of itself. It travels with its record, from protocol version 3 on. Only {@link #DISCONNECTED} and
- * {@link #KEEPS_NOTHING} change while its process runs.
+ * What a member says of itself. It travels with its record, from protocol version 3 on. Only {@link #DISCONNECTED},
+ * {@link #KEEPS_NOTHING}, {@link #OUT_OF_SERVICE} and {@link #ON_STANDBY} change while its process runs.
  *
  * <h2>Capabilities</h2>
  *
@@ -60,8 +60,14 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long GENERATED_NAME = 1L << 47;
     /** The member answers {@link ReplicationMessage.KeyVersions}. */
     public static final long KEY_VERSIONS = 1L << 54;
+    /** The member's writes skip the peers that are {@link #ON_STANDBY}. */
+    public static final long KNOWS_STANDBY = 1L << 55;
+    /** The member fails its readiness probe, because it is on standby, or on its way there or back. */
+    public static final long OUT_OF_SERVICE = 1L << 56;
+    /** The member has no clients and no lease, so writes need not wait for it. */
+    public static final long ON_STANDBY = 1L << 57;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS | KNOWS_STANDBY;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -32,6 +32,7 @@ export function stateOf(node) {
       return {kind: 'quiet', text: 'has left'};
     default:
       return !node.ready ? {kind: 'late', text: 'catching up'}
+          : node.standby ? {kind: 'late', text: 'on standby'}
           : node.slow ? {kind: 'late', text: 'slow'}
           : node.voter && node.voter.state !== 'in-step' ? {kind: 'late', text: node.voter.state === 'missing' ? 'missing as a voter' : voterStateOf(node.voter).text}
           : node.behind > 0 ? {kind: 'late', text: `${counted(node.behind, 'write')} behind`}
@@ -47,7 +48,7 @@ export function addressOf(node) {
 
 /** Whether somebody should look at it, worst first. */
 export function worry(node) {
-  return ['dead', 'suspect', 'alive', 'left'].indexOf(node.state) * 4 + (node.state !== 'alive' ? 0 : !node.ready || node.slow ? 0 : node.behind > 0 ? 1 : 2);
+  return ['dead', 'suspect', 'alive', 'left'].indexOf(node.state) * 4 + (node.state !== 'alive' ? 0 : !node.ready || node.slow || node.standby ? 0 : node.behind > 0 ? 1 : 2);
 }
 
 /**
@@ -77,9 +78,9 @@ export function headline(nodes, self, strong) {
   if (late.length > 0) {
     return late.length === 1 ? `${late[0].name} is catching up` : `${late.length} of ${counted(there.length, 'node')} are catching up`;
   }
-  const slow = there.filter(node => node.slow);
+  const slow = there.filter(node => node.slow || node.standby && isLiving(node));
   if (slow.length > 0) {
-    return slow.length === 1 ? `${slow[0].name} is slow` : `${slow.length} of ${counted(there.length, 'node')} are slow`;
+    return slow.length === 1 ? `${slow[0].name} is ${slow[0].standby ? 'on standby' : 'slow'}` : `${slow.length} of ${counted(there.length, 'node')} are slow`;
   }
   // A voter can be missing although gossip has forgotten it, or has never known it.
   if (strong && strong.state !== 'healthy') {

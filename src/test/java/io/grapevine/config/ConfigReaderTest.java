@@ -4,6 +4,7 @@ import static io.grapevine.config.ConfigTexts.problem;
 import static io.grapevine.config.ConfigTexts.problems;
 import static io.grapevine.config.ConfigTexts.read;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,20 @@ final class ConfigReaderTest {
                         Duration.ofMillis(100), 4, Duration.ofSeconds(2), Duration.ofMillis(700),
                         Duration.ofSeconds(20), Duration.ofHours(1), 1_024, false, new Secret("a word")));
         assertThat(config.cache()).isEqualTo(new CacheConfig(256L << 20, 65_536, Duration.ofHours(2), CacheEvictionPolicy.VOLATILE_LRU));
+    }
+
+    @Test
+    void aSlowNodeStaysUnlessTheConfigOrElseTheEnvironmentSaysStandby() throws Exception {
+        Map<String, String> standby = Map.of("GRAPEVINE_WHEN_SLOW", "standby");
+        assertThat(read("{'name':'a'}").gossip().whenSlow()).isEqualTo(WhenSlow.STAY);
+        assertThat(read("{'name':'a','gossip':{'whenSlow':'standby'}}").gossip().whenSlow()).isEqualTo(WhenSlow.STANDBY);
+        assertThat(read("{'name':'a'}", standby).gossip().whenSlow()).isEqualTo(WhenSlow.STANDBY);
+        assertThat(read("{'name':'a','gossip':{'whenSlow':'stay'}}", standby).gossip().whenSlow())
+                .isEqualTo(WhenSlow.STAY);
+        assertThat(problem("gossip", "'whenSlow':'leave'"))
+                .isEqualTo("n.json: gossip.whenSlow: found \"leave\"; allowed: stay or standby");
+        assertThatThrownBy(() -> read("{'name':'a'}", Map.of("GRAPEVINE_WHEN_SLOW", "leave")))
+                .hasMessageContaining("GRAPEVINE_WHEN_SLOW: found \"leave\"; allowed: stay or standby");
     }
 
     @Test

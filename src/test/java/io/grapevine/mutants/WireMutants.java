@@ -29,7 +29,7 @@ final class WireMutants {
                         .edit("protocol/MessageKind.java", "(code < FIRST_WITH_LENGTH || ", "(code > 0 || "),
                 Mutant.ofTest("labels are taken from a node that does not know them", "node.VersionsTest",
                                 "traitsAreNotLostThroughPlainText")
-                        .edit("membership/RecordMerger.java", "record.withTraits(held.record().traits())", "record.withTraits(null)"),
+                        .edit("membership/RecordMerger.java", "withKnownTraits(held.record(), record)", "record"),
                 Mutant.ofTest("members of unknown release get entries in plain text", "node.VersionsTest",
                                 "entriesForAMemberThatWasNeverHeardAreEncrypted")
                         .edit(PACKER, "return message instanceof MembershipMessage || message instanceof Gossip;", "return message != null;"),

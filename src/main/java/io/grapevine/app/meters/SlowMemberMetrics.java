@@ -17,6 +17,11 @@ public final class SlowMemberMetrics {
                         + " garbage collection and its network.",
                 "member",
                 () -> slowMembers(driver));
+        metrics.gauge(
+                "grapevine.standby",
+                "1 while the node fails its readiness probe because it was slow. It returns by itself.",
+                driver,
+                source -> source.<Boolean>call((node, now) -> node.isOnStandby()) ? 1 : 0);
     }
 
     private static Map<String, Double> slowMembers(NodeDriver driver) {

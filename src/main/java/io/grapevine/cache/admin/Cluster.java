@@ -1,10 +1,12 @@
 package io.grapevine.cache.admin;
 
+import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
+import io.grapevine.node.Node;
 import io.grapevine.node.Readiness;
 import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
@@ -94,6 +96,22 @@ public final class Cluster {
         return driver.call((node, now) -> node.readiness(now));
     }
 
+    /** What the readiness probe answers: a node that drains or is on standby is ready, but should get no clients. */
+    public Readiness probe() {
+        return isDraining ? new Readiness(false, "leaving") : driver.call(Cluster::probe);
+    }
+
+    private static Readiness probe(Node node, Now now) {
+        return node.isOnStandby()
+                ? new Readiness(false, "standby: this node has delayed the writes of the others, and returns by itself")
+                : node.readiness(now);
+    }
+
+    /** Whether the node is on standby or about to be, so that even idle connections of clients have to end. */
+    public boolean closesConnections() {
+        return driver.call((node, now) -> node.standby().phase().closesConnections());
+    }
+
     /** The node will stop soon. It serves as before, but load balancers should drop it. */
     public void onDraining() {
         isDraining = true;
@@ -150,7 +168,7 @@ public final class Cluster {
 
     /** Whether a load balancer has reason to send new clients to the other nodes. */
     public boolean isOutOfService() {
-        return releasesClients() && (driver.nanos() - probeFailedNanos < PROBE_PERIOD_NANOS || !readiness().ready());
+        return releasesClients() && (driver.nanos() - probeFailedNanos < PROBE_PERIOD_NANOS || !probe().ready());
     }
 
     /** Whether this node is stale or unready, and its clients had better connect to another one. Needs no lock. */

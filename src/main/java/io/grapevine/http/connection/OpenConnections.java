@@ -73,6 +73,24 @@ public final class OpenConnections {
         }
     }
 
+    /**
+     * Lets all clients of the calling event loop go, and closes the idle connections too: their next answer could be
+     * old. A connection that has just been opened gets the time for its first request.
+     */
+    public void releaseAll() {
+        long now = System.nanoTime();
+        for (Channel channel : open) {
+            if (channel.isRegistered() && channel.eventLoop().inEventLoop()
+                    && now - channel.attr(OPENED_NANOS).get() >= TimeUnit.MILLISECONDS.toNanos(QUIET_MILLIS)) {
+                if (channel.pipeline().get(Http2ConnectionHandler.class) != null) {
+                    goAway(channel);
+                } else {
+                    end(channel, 0);
+                }
+            }
+        }
+    }
+
     /** Lets all clients go as {@link #releaseOld} does, including those that connect later. */
     public void drain() {
         draining = true;

@@ -97,7 +97,7 @@ public final class AdminRoutes {
         boolean needsLeader = exchange.query().isTrue("strong");
         String failure = needsLeader ? routes.leaderProbeFailure() : null;
         boolean needsFresh = exchange.query().isTrue("fresh");
-        Readiness readiness = cluster.isDraining() ? new Readiness(false, "leaving") : cluster.readiness();
+        Readiness readiness = cluster.probe();
         Staleness staleness = cluster.staleness(exchange.begunNanos());
         if (failure == null && needsFresh && staleness.isStale()) {
             failure = "stale: " + staleness.reason();

@@ -49,6 +49,7 @@ final class ClusterJson {
                 json.writeStringField("origin", member.origin().toString());
                 writeState(json, member, member.ready());
                 json.writeBooleanField("slow", slowNames.contains(member.name()));
+                json.writeBooleanField("standby", member.can(MemberTraits.OUT_OF_SERVICE));
                 writeRoundTrip(json, roundTripNanos.get(member.origin()));
                 writeLag(json, lags.get(member.origin()));
                 Long gone = goneNanos.get(member.origin());

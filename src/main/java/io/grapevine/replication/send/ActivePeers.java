@@ -270,6 +270,9 @@ public final class ActivePeers {
     public long writeDelayNanos(Now now) {
         long delay = 0;
         for (PeerState peerState : unacknowledged) {
+            if (peerState.isLeftOut) {
+                continue;
+            }
             long overNanos = peerState.gone || peerState.isLoading || peerState.deltaQueue == null ? 0 : peerState.deltaQueue.delayNanos(now) - TARGET_NANOS;
             if (overNanos > 0) {
                 delay = Math.max(delay, Math.min(MAX_WRITE_DELAY_NANOS, overNanos + overNanos / 4));

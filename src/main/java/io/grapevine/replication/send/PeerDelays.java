@@ -12,10 +12,10 @@ import java.util.function.Predicate;
 /**
  * Finds the peers that keep delaying this node's writes much more than a majority does.
  *
- * <p>It samples the queues, so a write costs nothing. A peer is <b>late</b> while a change has waited for it longer
- * than the load explains. Under overload, the whole backlog forms at the peer that is slowest by a hair, and that must
- * not count. The time for which a peer was late decays exponentially, and more slowly while this node is idle, so that
- * rare writes add up too.
+ * <p>It samples the queues, so a write costs nothing. A peer is <b>late</b> while a change has waited for it more than
+ * twice as long as for the median peer, and longer than the load explains. Under overload, the whole backlog forms at
+ * the peer that is slowest by a hair, and that must not count. The time for which a peer was late decays exponentially,
+ * and more slowly while this node is idle, so that rare writes add up too.
  */
 public final class PeerDelays {
 
@@ -43,7 +43,7 @@ public final class PeerDelays {
 
     private static final double MAX_LATE_NANOS = 2e9;
     /** For how long a node has to have been active before it can say that no peer is slow. */
-    private static final double EVIDENCE_NANOS = 4e9;
+    private static final double EVIDENCE_NANOS = 3e9;
     /** A slow peer is this many times as late as each member of a majority. Half of that keeps it slow. */
     private static final int OUTLIER_FACTOR = 4;
 
@@ -56,7 +56,7 @@ public final class PeerDelays {
     private long seenCount;
     private long receivedBytes;
     private double loadNanos;
-    /** For how long this node was not idle, with the same decay as the lateness. */
+    /** For how long this node has been active lately. */
     private double activeNanos;
 
     PeerDelays(Regions regions, ReplicationCounters counters) {
@@ -84,9 +84,11 @@ public final class PeerDelays {
         measureLoad(passedNanos, seenCount);
         long busyNanos = measureActivity(passedNanos);
         double kept = StrictMath.exp(-(busyNanos + (double) (passedNanos - busyNanos) / IDLE_DIVISOR) / DECAY_NANOS);
-        activeNanos = activeNanos * kept + (double) busyNanos;
+        activeNanos = activeNanos * StrictMath.exp(-passedNanos / DECAY_NANOS) + (double) busyNanos;
+        peers.forEach(peer -> peer.waitNanos = measureWait(now, peer));
+        long allowedNanos = ALLOWED_NANOS + (long) loadNanos + 2 * medianWaitNanos();
         for (PeerState peer : peers) {
-            long addedNanos = isLate(now, peer) ? Math.min(passedNanos, MAX_SAMPLE_NANOS) : 0;
+            long addedNanos = peer.waitNanos > allowedNanos ? Math.min(passedNanos, MAX_SAMPLE_NANOS) : 0;
             peer.lateNanos = Math.min(MAX_LATE_NANOS, peer.lateNanos * kept + (double) addedNanos);
         }
         return true;
@@ -155,18 +157,30 @@ public final class PeerDelays {
         return changeCount * NANOS_PER_CHANGE + bytes * NANOS_PER_BYTE;
     }
 
-    private boolean isLate(Now now, PeerState peer) {
+    private static long measureWait(Now now, PeerState peer) {
         DeltaQueue queue = peer.deltaQueue;
-        return queue != null
-                && peer.isWaitedFor()
-                && !queue.isIdle()
-                && now.nanos() - queue.oldestNanos(now) > ALLOWED_NANOS + (long) loadNanos;
+        return queue == null || queue.isIdle() || !isCompared(peer) ? 0 : now.nanos() - queue.oldestNanos(now);
+    }
+
+    /** With this node, the peers that have kept it waiting no longer than this are a majority of the members. */
+    private long medianWaitNanos() {
+        long[] waits = peers.stream()
+                .filter(PeerDelays::isCompared)
+                .mapToLong(peer -> peer.waitNanos)
+                .sorted()
+                .toArray();
+        return waits.length == 0 ? 0 : waits[(waits.length - 1) / 2];
+    }
+
+    /** A peer that is loading or cut off delays no write. One on standby would, if it returned. */
+    private static boolean isCompared(PeerState peer) {
+        return peer.isWaitedFor() || peer.isLeftOut;
     }
 
     private Set<String> namesBelow(double lateNanos) {
         Set<String> names = new TreeSet<>();
         for (PeerState peer : peers) {
-            if (peer.isWaitedFor() && !peer.hasEnded() && peer.lateNanos < lateNanos) {
+            if (isCompared(peer) && !peer.hasEnded() && peer.lateNanos < lateNanos) {
                 names.add(peer.peer().name());
             }
         }

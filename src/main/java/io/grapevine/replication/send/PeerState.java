@@ -34,9 +34,13 @@ public final class PeerState {
     long lastMissedWait;
     /** Whether {@link ReplyWaits#listPeers} has promised that writes wait for the peer. */
     boolean isListed;
-    /** For how long the peer has delayed writes lately, and whether that makes it slow ({@link PeerDelays}). */
+    /** The age of the oldest unacknowledged change at the last sample of {@link PeerDelays}. */
+    long waitNanos;
+    /** For how long the peer has delayed writes lately, and whether that makes it slow. */
     double lateNanos;
     boolean isSlow;
+    /** Whether writes skip the peer however well it keeps up ({@link ReplyWaits#leaveOut}). */
+    boolean isLeftOut;
     /** Whether the peer has announced the end of its process. */
     public boolean hasStopped;
     /** When its host closed an open connection and refused a new one; {@code NEVER} if it accepts them. */
@@ -183,9 +187,9 @@ public final class PeerState {
         return hasStopped || refusedNanos != Deadlines.NEVER && row.heardNanos - refusedNanos < LAST_DATAGRAM_NANOS;
     }
 
-    /** Whether writes have given up waiting for the peer, and it has not caught up since. */
+    /** Whether writes have given up waiting for the peer, and it has not caught up since or is on standby. */
     public boolean isSkipped() {
-        return deltaQueue != null && !deltaQueue.isInSync();
+        return isLeftOut || deltaQueue != null && !deltaQueue.isInSync();
     }
 
     /** Whether this node has to acknowledge deltas of the peer. */

@@ -116,6 +116,23 @@ public final class ReplyWaits {
         unlist(peer, lastSerial);
     }
 
+    /** Makes later writes skip a peer that is on standby, or wait for it again. It still gets all changes. */
+    public void leaveOut(Origin origin, boolean isLeftOut) {
+        PeerState peer = peerTable.get(origin);
+        if (peer != null && peer.isLeftOut != isLeftOut) {
+            peer.isLeftOut = isLeftOut;
+            if (isLeftOut) {
+                skip(peer);
+            }
+        }
+    }
+
+    /** Whether a peer is ready, and writes wait for it. */
+    public boolean reliesOn(Origin origin) {
+        PeerState peer = peerTable.get(origin);
+        return peer != null && peer.isWaitedFor() && peer.isReady() && !peer.hasEnded();
+    }
+
     private void unlist(PeerState peer, long serial) {
         peer.lastMissedWait = serial;
         if (peer.isListed) {

@@ -239,7 +239,8 @@ public final class Leader {
             successor = null;
             transferNanos = -1;
         }
-        if ((own.isLeaving() || !own.diskProblem().isEmpty() || autopilot.pollSurplus()) && transferNanos < 0) {
+        boolean isUnfit = own.isLeaving() || !own.diskProblem().isEmpty() || host.isOnStandby();
+        if ((isUnfit || autopilot.pollSurplus()) && transferNanos < 0) {
             successor = autopilot.successor();
         }
         if (successor != null || lacksDisks || isSuspended) {

@@ -55,6 +55,11 @@ public record EngineHost(NodeDriver driver, AwakeClock clock, RandomGenerator ra
         return driver.nanos();
     }
 
+    /** Whether the node has stepped back because it is slow, so that it should not lead. */
+    public boolean isOnStandby() {
+        return driver.call((node, now) -> node.isOnStandby());
+    }
+
     public void report(NodeEvent.Level level, String kind, String text) {
         driver.report(new NodeEvent(level, kind, text));
     }

@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ final class FreshnessClients {
     int openQuorumReadCount;
     /** The share of the requests that have a session, that ask for a majority, and that are repeated. */
     double optionShare;
+
+    /** The nodes whose answers have to be current even if they are marked, because a client there ignores the mark. */
+    Predicate<NodeProcess> hasPlainClient = node -> false;
 
     private final Deployment deployment;
     private final Simulator simulator;
@@ -189,11 +193,12 @@ final class FreshnessClients {
         long beganNanos = simulator.nanos();
         for (NodeProcess node : targets()) {
             SimulatedRequest request = requestAt(node);
+            boolean isPlain = hasPlainClient.test(node);
             request.begin(
                     false,
                     () -> request.reply(isMarked -> {
                         (isMarked ? marking : serving).add(node.machine());
-                        if (!isMarked) {
+                        if (!isMarked || isPlain) {
                             judge.check(key, shown(node, key), beganNanos, node, false);
                         }
                     }));

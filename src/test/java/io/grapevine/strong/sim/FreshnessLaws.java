@@ -39,6 +39,19 @@ final class FreshnessLaws {
     }
 
     @Test
+    void noAnswerIsOldWhileSlowMembersGoOnStandbyAndReturn() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + TestSize.of(1, 6, 500); seed++) {
+            holds(seed, SlowMemberOperator::run);
+        }
+    }
+
+    /** A node that was cut off hears of a return from standby only in plain text, which has no capabilities. */
+    @Test
+    void aReturnFromStandbyReachesANodeThatWasCutOff() {
+        holds(9, SlowMemberOperator::run);
+    }
+
+    @Test
     void aCutLinkMakesOneOfItsEndsStale() {
         with(3, run -> {
             run.cut(BOTH, "one link", link(run.machine(0), run.machine(1)));

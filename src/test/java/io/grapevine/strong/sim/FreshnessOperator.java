@@ -52,7 +52,7 @@ final class FreshnessOperator {
         }
     }
 
-    private void causeFault() {
+    void causeFault() {
         List<Machine> machines = deployment.cluster.machines;
         Machine one = simulator.pick(machines);
         Machine other =

@@ -18,6 +18,10 @@ final class Machine {
     @Nullable List<String> voters;
     /** Whether its config has no name, as is usual in an application. Such a name serves for one process only. */
     boolean hasGeneratedName;
+    /** Whether its {@code gossip.whenSlow} is {@code standby}. */
+    boolean allowsStandby;
+    /** Whether it announces only the capabilities of the previous release. */
+    boolean isPreviousRelease;
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
     /** False if only its snapshots outlast a process, as if the directory of the log were deleted at each start. */

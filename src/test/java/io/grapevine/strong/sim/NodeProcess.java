@@ -13,6 +13,7 @@ import io.grapevine.disk.BlockingSnapshots;
 import io.grapevine.disk.strong.AbandonedStates;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.lease.Standby;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
@@ -65,6 +66,7 @@ final class NodeProcess {
     private final ReplicaProbe replica;
     private final SimulatedLinks links;
     private final ByteKeyCache cache;
+    private final Cluster admin;
     private final SocketlessPort redis;
     private boolean isAlive = true;
     private boolean isStopping;
@@ -97,13 +99,19 @@ final class NodeProcess {
         this.links = new SimulatedLinks(cluster, this, strong);
         this.cache = new ByteKeyCache(driver, CACHE);
         StrongKeys.of(cache).setService(strong);
-        this.redis = new SocketlessPort(new RedisService(cache, new Cluster(driver, true), "1.0.0", null, new ClientCounts()), eventLoops);
+        this.admin = new Cluster(driver, true);
+        this.redis = new SocketlessPort(new RedisService(cache, admin, "1.0.0", null, new ClientCounts()), eventLoops);
         driver.addEventListener(this::onEvent);
+        if (machine.allowsStandby) {
+            driver.run((node, now) -> node.standby().allow(0));
+        }
     }
 
     private NodeSettings settings() {
         Tuning tuning = Tuning.DEFAULT.withMaxBytes(cluster.cacheBytes);
         return SimulatedNodes.settings(machine.name, machine.address, machine.labels, tuning, cluster.joinTimeoutNanos)
+                .withCapabilities(
+                        machine.isPreviousRelease ? MemberTraits.OF_PREVIOUS_RELEASE : MemberTraits.OF_EACH_NODE)
                 .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
                 .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1));
     }
@@ -314,7 +322,11 @@ final class NodeProcess {
 
     /** Whether its readiness probe would succeed. A paused process answers none. */
     boolean isReady() {
-        return !isStopping && !isPaused() && driver.call((node, now) -> node.readiness(now).ready());
+        return !isStopping && !isPaused() && admin.probe().ready();
+    }
+
+    Standby.Phase standbyPhase() {
+        return driver.call((node, now) -> node.standby().phase());
     }
 
     /** Whether the probe that also needs a leader would succeed. */

@@ -4,8 +4,10 @@ import static io.grapevine.strong.sim.MembershipOperatorLaws.holds;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.lease.Standby.Phase;
 import io.grapevine.strong.sim.Deployment.Layout;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
@@ -48,7 +50,7 @@ final class SlowMemberRun {
 
     static void with(int size, Consumer<Deployment> setup, Consumer<SlowMemberRun> steps) {
         int first = TestSize.seed(1);
-        int count = Integer.getInteger("grapevine.slow.seeds", TestSize.of(1, 2, 50));
+        int count = Integer.getInteger("grapevine.slow.seeds", TestSize.of(1, 50));
         for (long seed = first; seed < first + count; seed++) {
             holds(seed, simulator -> {
                 try (Deployment deployment = new Deployment(simulator, Layout.PODS, size, false)) {
@@ -75,6 +77,22 @@ final class SlowMemberRun {
 
     Machine machine(int index) {
         return operator.machine(index);
+    }
+
+    Phase phase(int index) {
+        return operator.process(index).standbyPhase();
+    }
+
+    /** Returns how long it took, to a tenth of a second. */
+    long await(int index, Phase phase, int maxSeconds) {
+        long beganNanos = simulator.nanos();
+        while (phase(index) != phase) {
+            assertThat(simulator.nanos() - beganNanos)
+                    .as("the wait for %s in %s", phase, phase(index))
+                    .isLessThan(maxSeconds * SECOND);
+            simulator.run(100 * MILLI);
+        }
+        return simulator.nanos() - beganNanos;
     }
 
     /** The members that a node reports as slow. */

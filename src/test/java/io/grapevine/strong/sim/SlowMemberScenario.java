@@ -28,6 +28,20 @@ final class SlowMemberScenario {
     }
 
     @Test
+    void aSlowMemberStandsOutAmongBusyOnes() {
+        withThree(run -> {
+            run.meanGapNanos = 20 * MILLI;
+            for (int index = 0; index < 3; index++) {
+                run.faults.throttle(run.machine(index), 45 * MILLI, (110 + 7 * index) * MILLI);
+            }
+            assertNoneIsSlow(run, 8);
+            run.cause(Fault.SLOW_LINK, run.machine(2));
+            run.run(8);
+            assertThat(run.slowAt(0)).containsExactly("pod-2");
+        });
+    }
+
+    @Test
     void rareWritesAddUp() {
         withThree(run -> {
             run.meanGapNanos = SECOND;

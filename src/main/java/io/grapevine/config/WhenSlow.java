@@ -1,0 +1,26 @@
+package io.grapevine.config;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** What a node does when it keeps delaying the writes of the other nodes. */
+public enum WhenSlow {
+    /** It keeps serving, and the writes keep waiting for it. */
+    STAY,
+    /** It fails its readiness probe and lets its HTTP clients go, so that the writes need not wait for it. */
+    STANDBY;
+
+    static final String ALLOWED = "stay or standby";
+    /** Sets the default, so that manifests can choose one and still run a release that does not know the field. */
+    static final String VARIABLE = "GRAPEVINE_WHEN_SLOW";
+
+    /** The value with this name; null if there is none. */
+    static @Nullable WhenSlow of(String name) {
+        return name.equals(STAY.label()) ? STAY : name.equals(STANDBY.label()) ? STANDBY : null;
+    }
+
+    /** The name in a config. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
