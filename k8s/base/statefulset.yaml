@@ -114,6 +114,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
+            # A pod that keeps delaying the writes of the others leaves the Service for a while. This sets
+            # gossip.whenSlow, which an older image would reject in node.json.
+            - name: GRAPEVINE_WHEN_SLOW
+              value: standby
           ports:
             - name: http
               containerPort: 8080

@@ -71,6 +71,10 @@ redis:
 # refuse answers 503 and takes the pod out of the Service, so no pod serves merged keys without a majority.
 whenStale: mark
 
+# What a pod does when it keeps delaying the writes of the others. standby takes it out of the Service for a while.
+# With stay, the writes keep waiting for it. Pods with a Redis port always stay.
+whenSlow: standby
+
 readiness:
   # true takes a pod out of the Service while it has no leader of the strong keys, or is far behind. Its merged keys then get no clients either.
   # auto is true if all keys are strong, and false otherwise.

@@ -132,6 +132,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: spec.nodeName
+            - name: GRAPEVINE_WHEN_SLOW
+              value: {{ .Values.whenSlow }}
             {{- if .Values.tokens.enabled }}
             - name: ACCESS_DIRECTORY
               value: /etc/grapevine-access

@@ -11,6 +11,7 @@ import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.StrongConfig;
+import io.grapevine.config.WhenSlow;
 import io.grapevine.config.WhenStale;
 import io.grapevine.config.WithoutQuorum;
 import io.grapevine.testkit.Shell;
@@ -88,6 +89,17 @@ final class ChartTest {
         assertSame(chart, Manifests.of(overlay));
         assertThat(config(chart.pod()).http().whenStale()).isEqualTo(WhenStale.REFUSE);
         assertThat(Chart.template("grapevine", "--set=whenStale=fail").output()).contains("mark", "refuse");
+    }
+
+    /** The previous release rejects the field, and has to start with the same config after a rollback of the image. */
+    @Test
+    void slowPodsGoOnStandbyWithoutAFieldInTheConfig() throws Exception {
+        PodTemplate pod = Chart.render("grapevine").pod();
+        assertThat(config(pod).gossip().whenSlow()).isEqualTo(WhenSlow.STANDBY);
+        assertThat(pod.config()).doesNotContain("whenSlow");
+        Manifests staying = Chart.render("grapevine", "--set=whenSlow=stay");
+        assertThat(config(staying.pod()).gossip().whenSlow()).isEqualTo(WhenSlow.STAY);
+        assertThat(Chart.template("grapevine", "--set=whenSlow=leave").output()).contains("stay", "standby");
     }
 
     /** Without a leader, all pods fail that probe, and a drain must not take that as leave to evict them all. */
