@@ -1,5 +1,6 @@
 package io.grapevine.k8s;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,8 +10,10 @@ import io.grapevine.k8s.RecipeService.Report;
 import io.grapevine.testkit.Patience;
 import io.grapevine.testkit.Required;
 import io.grapevine.testkit.Shell;
+import io.grapevine.testkit.Throttle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,6 +49,7 @@ final class ServiceFailuresIT extends StatefulSetStory {
     private static final String ISOLATION = "a pod is cut off from its peers for 60 s";
     private static final String CUT_LINK = "the link between two pods is cut for 30 s";
     private static final String MUTE_POD = "a pod cannot send to its peers for 30 s";
+    private static final String SLOW_POD = "a pod has too little CPU, goes on standby and returns";
     private static final String REFUSE = "refuse";
     private static final List<String> SETTINGS = List.of(
             System.getProperty("grapevine.events.whenStale", "mark,refuse").split(","));
@@ -88,6 +92,10 @@ final class ServiceFailuresIT extends StatefulSetStory {
         }
         reports.forEach((setting, each) -> System.err.println("http.whenStale: " + setting + "\n" + table(each)));
         reports.values().forEach(each -> assertThat(each).allSatisfy(ServiceFailuresIT::assertUnnoticed));
+        reports.values().stream()
+                .flatMap(List::stream)
+                .filter(report -> report.event().equals(SLOW_POD))
+                .forEach(ServiceFailuresIT::assertPlainClientIsSafe);
         assertThat(reports.getOrDefault(REFUSE, List.of())).allSatisfy(ServiceFailuresIT::assertPlainClientIsSafe);
     }
 
@@ -176,7 +184,44 @@ final class ServiceFailuresIT extends StatefulSetStory {
             letRun(30, 4);
             network.heal();
         });
+        events.put(SLOW_POD, round -> starve(victim(round)));
         return events;
+    }
+
+    /** Lets a pod run for a fifth of the time, until it is on standby. */
+    private void starve(Pod pod) throws InterruptedException {
+        List<Pod> others = shop.pods().stream().filter(other -> other != pod).toList();
+        Throttle quota = new Throttle(
+                () -> pod.signalContainer("STOP"),
+                () -> pod.signalContainer("CONT"),
+                Duration.ofMillis(160),
+                Duration.ofMillis(200));
+        try (quota) {
+            // The service's connections may all be at one pod, and only a writer notices a slow peer.
+            Patience.soon().until(() -> {
+                others.forEach(other -> other.client().put("filler", other.name()));
+                return pod.client().metric("grapevine_standby") == 1;
+            });
+            assertClosesIdleConnection(pod);
+            Patience.soon().until(() -> pod.client().cluster().at("/self/stale").isTextual());
+            assertThat(pod.client().ready()).isEqualTo(503);
+            assertThat(others).allMatch(other -> other.client().metric("grapevine_standby") == 0);
+            letRun(20, 2);
+        }
+    }
+
+    /** The next answer on such a connection would be old. */
+    private void assertClosesIdleConnection(Pod pod) {
+        try (Socket socket = new Socket(pod.address(), shop.httpPort())) {
+            socket.setSoTimeout(Patience.MILLIS);
+            socket.getOutputStream().write("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
+            assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII)).startsWith("HTTP/1.1 200");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        assertThat(pod.client().metric("grapevine_standby"))
+                .as("closed for the standby, and not by http.idleTimeout")
+                .isOne();
     }
 
     /** Lets the service make its calls for the length of an event, which is no wait for a condition. */

@@ -117,10 +117,6 @@ public final class Cluster {
         isDraining = true;
     }
 
-    public boolean isDraining() {
-        return isDraining;
-    }
-
     /** Whether this node is in touch with a majority of the roster, as far as its failure detector can tell. */
     public boolean reachesMajority() {
         return driver.call((node, now) -> node.roster().reachesMajority());
