@@ -20,7 +20,7 @@ final class EtcdCopies extends HttpCopies {
     void start() {
         List<Integer> ports = Ports.free(SERVERS);
         List<String> peerUrls = IntStream.range(0, SERVERS)
-                .mapToObj(server -> "http://" + host(server) + ":" + ports.get(server))
+                .mapToObj(server -> "http://" + gossipHost(server) + ":" + ports.get(server))
                 .toList();
         for (int server = 0; server < SERVERS; server++) {
             // Go would send the traffic between members through a proxy that the environment names.

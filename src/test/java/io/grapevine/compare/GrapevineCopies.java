@@ -1,6 +1,7 @@
 package io.grapevine.compare;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.grapevine.config.WhenSlow;
 import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Patience;
@@ -32,6 +33,8 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
     private final String authorization;
     /** Empty if the nodes have no Redis ports. */
     private List<Integer> redisPorts = List.of();
+    /** Null for the default, which older builds need. */
+    private @Nullable WhenSlow whenSlow;
 
     GrapevineCopies(String name, Path jar, List<Host> hosts, Path parent) throws IOException {
         this(name, jar, hosts, parent, null);
@@ -56,6 +59,11 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
     /** To be called before {@link #start}. */
     void enableRedis() {
         redisPorts = Ports.free(SERVERS);
+    }
+
+    /** Sets {@code gossip.whenSlow}. To be called before {@link #start}. */
+    void setWhenSlow(WhenSlow whenSlow) {
+        this.whenSlow = whenSlow;
     }
 
     InetSocketAddress redisAddress(int server) {
@@ -83,6 +91,9 @@ final class GrapevineCopies extends HttpCopies implements ServiceCalls {
             IntStream.range(0, SERVERS).forEach(seed -> seeds.add(gossipHost(seed) + ":" + gossipPorts.get(seed)));
             if (!redisPorts.isEmpty()) {
                 config.redis().put("host", host(server)).put("port", redisPorts.get(server));
+            }
+            if (whenSlow != null) {
+                config.gossip().put("whenSlow", whenSlow.label());
             }
             if (authority != null) {
                 addProductionFields(config);

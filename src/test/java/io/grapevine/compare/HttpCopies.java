@@ -34,7 +34,7 @@ abstract class HttpCopies implements AutoCloseable {
      * Where a server runs.
      *
      * @param prefix a command that runs another one there
-     * @param gossipAddress where Grapevine's peers reach it
+     * @param gossipAddress where its peers reach it
      */
     record Host(List<String> prefix, String address, String gossipAddress) {
 
@@ -163,6 +163,10 @@ abstract class HttpCopies implements AutoCloseable {
             String output = processes.stream().map(NodeProcess::output).collect(Collectors.joining("\n"));
             throw new IllegalStateException(name + ": timed out waiting until " + what + ":\n" + output, e);
         }
+    }
+
+    final long pid(int server) {
+        return processes.get(server).pid();
     }
 
     final void requireAlive() {

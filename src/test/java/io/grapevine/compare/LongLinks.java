@@ -68,6 +68,7 @@ final class LongLinks implements AutoCloseable {
     private final AtomicLong packets = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1);
+    private volatile int cutNamespace = NO_NAMESPACE;
     private int timedNamespace = NO_NAMESPACE;
     private Lags heldTimes = new Lags();
 
@@ -114,6 +115,15 @@ final class LongLinks implements AutoCloseable {
             delays[namespace][other] = delay;
             delays[other][namespace] = delay;
         }
+    }
+
+    /** Loses all packets from and to one namespace, until {@link #heal}. */
+    void cutOff(int namespace) {
+        cutNamespace = namespace;
+    }
+
+    void heal() {
+        cutNamespace = NO_NAMESPACE;
     }
 
     /** Starts to measure the actual delay of the packets from and to one namespace. */
@@ -182,7 +192,7 @@ final class LongLinks implements AutoCloseable {
             }
             packets.incrementAndGet();
             bytes.addAndGet(size);
-            if (random.nextDouble() >= loss) {
+            if (from != cutNamespace && to != cutNamespace && random.nextDouble() >= loss) {
                 byte[] copy = Arrays.copyOf(packet, size);
                 long readNanos = System.nanoTime();
                 timer.schedule(() -> deliver(from, to, copy, readNanos), delays[from][to], unit);
