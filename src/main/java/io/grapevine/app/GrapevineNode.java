@@ -281,6 +281,7 @@ public final class GrapevineNode {
             return Future.succeededFuture();
         }
         cluster.onDraining();
+        driver.run(Node::announceStop);
         ports.http().drain();
         return vertx.timer(nanos, TimeUnit.NANOSECONDS);
     }
@@ -300,7 +301,7 @@ public final class GrapevineNode {
         Future<Void> onGossipLoop = ((ContextInternal) gossip.context()).succeededFuture();
         return parts.inTurn(onGossipLoop, NodePart::handOver)
                 .eventually(ports::close)
-                .eventually(() -> waitUntil(() -> driver.call(Node::tryHandOver), DRAIN_MILLIS))
+                .eventually(() -> handOver(beganNanos))
                 .eventually(() -> {
                     boolean told = hasPeers();
                     driver.run(Node::leave);
@@ -309,6 +310,16 @@ public final class GrapevineNode {
                 .eventually(this::endRosterSaver)
                 .eventually(() -> lastSnapshot(beganNanos))
                 .eventually(this::end);
+    }
+
+    /** A node without a disk also gives the time of the last snapshot to a peer that is still catching up. */
+    private Future<Void> handOver(long beganNanos) {
+        BooleanSupplier isDone = () -> driver.call(Node::tryHandOver);
+        long deadlineNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(STOP_MILLIS - LEAVE_MILLIS);
+        return waitUntil(isDone, DRAIN_MILLIS).compose(waited ->
+                snapshots == null && driver.<Boolean>call((node, now) -> node.awaitsSuccessor())
+                        ? poll(isDone, deadlineNanos)
+                        : Future.succeededFuture());
     }
 
     private Future<Void> endRosterSaver() {

@@ -54,6 +54,16 @@ final class MemberTable {
         return gone;
     }
 
+    /** The dead or left run with this name that went last, or null. */
+    @Nullable MemberRow lastGone(String name) {
+        for (int index = gone.size() - 1; index >= 0; index--) {
+            if (gone.get(index).name().equals(name)) {
+                return gone.get(index);
+            }
+        }
+        return null;
+    }
+
     boolean isFull() {
         return live.size() >= MAX_LIVE;
     }

@@ -10,6 +10,7 @@ import io.grapevine.protocol.ByteBudget;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage;
 import io.grapevine.protocol.MembershipMessage.FullState;
 import io.grapevine.protocol.MembershipMessage.Ping;
@@ -21,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -336,6 +338,24 @@ public final class Membership {
         }
     }
 
+    /** Tells the others that this node will stop soon. */
+    public void announceStop(Now now) {
+        if (!self.record().can(MemberTraits.STOPPING)) {
+            self.addCapability(MemberTraits.STOPPING);
+            if (mode == Mode.CONNECTED) {
+                contactMembers();
+                parts.rounds.schedule(now.nanos());
+            }
+        }
+    }
+
+    /** Looks for new processes at the addresses of these members, if that is due. To be called after each input. */
+    public void watchForRestarts(Now now, Supplier<List<String>> names) {
+        if (mode == Mode.CONNECTED) {
+            parts.restarts.advance(now.nanos(), names);
+        }
+    }
+
     /** Announces {@code LEFT}, and repeats it until the process ends. */
     public void leave(Now now) {
         if (mode != Mode.CONNECTED) {
@@ -466,6 +486,12 @@ public final class Membership {
     /** Whether this node or a peer has this name. */
     public boolean isLiving(String name) {
         return name.equals(self.record().name()) || peerNamed(name) != null;
+    }
+
+    /** Whether the last run with this name has announced the end of its process. */
+    public boolean hasStopped(String name) {
+        MemberRow last = isLiving(name) ? null : table.lastGone(name);
+        return last != null && last.record().hasStopped();
     }
 
     /** The record of the peer with this name, or null. */

@@ -15,6 +15,7 @@ final class MembershipParts {
     final DeadMembers deadMembers;
     final NameConflicts conflicts;
     final Seeds seeds;
+    final RestartWatch restarts;
     final Introductions introductions;
     final AddressCheck addressCheck;
     final Admission admission;
@@ -29,6 +30,7 @@ final class MembershipParts {
         conflicts = new NameConflicts(common);
         seeds = new Seeds(nowNanos, common);
         deadMembers = new DeadMembers(common, seeds);
+        restarts = new RestartWatch(nowNanos, common, seeds);
         introductions = new Introductions(common, seeds);
         addressCheck = new AddressCheck(common);
         admission = new Admission(nowNanos, common.settings());

@@ -1,12 +1,14 @@
 package io.grapevine.membership;
 
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.LruMap;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MembershipMessage.Ping;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +21,14 @@ final class NameConflicts {
     static final int MAX_CLAIMS = 32;
     /** How often the holder is pinged before it counts as gone. One lost ping must not cost a live member its name. */
     static final int PINGS = 5;
+    /** How long the earlier of two runs is spared, so that those who know it as the holder refuse the later one first. */
+    static final long SENIORITY_NANOS = 2_000_000_000L;
 
     private final MembershipSettings settings;
     private final MembershipOutput outbox;
     private final List<Claim> claims = new ArrayList<>();
+    /** When this node first wanted to refuse an earlier run, by the origins of that run and of the holder. */
+    private final Map<List<Origin>, Long> sparedSinceNanos = new LruMap<>(MAX_CLAIMS);
 
     /**
      * A newcomer that waits for a name.
@@ -50,11 +56,24 @@ final class NameConflicts {
     }
 
     void open(long nowNanos, MemberRecord newcomer, MemberRecord holder, boolean refusable) {
-        if (claims.size() >= MAX_CLAIMS || isPending(newcomer.origin())) {
+        Long sparedNanos = sparedSinceNanos.get(List.of(newcomer.origin(), holder.origin()));
+        // The holder has just answered, and each further round of pings could be lost.
+        boolean isSpared = sparedNanos != null && nowNanos - sparedNanos < SENIORITY_NANOS;
+        if (claims.size() >= MAX_CLAIMS || isPending(newcomer.origin()) || isSpared) {
             return;
         }
         claims.add(new Claim(new Verdict(newcomer, holder.origin(), refusable), holder, nowNanos));
         onWakeup(nowNanos);
+    }
+
+    /**
+     * Whether a claimant may be refused now. After a partition, each side can have its own holder of a name. If both
+     * sides refused the other's at once, neither would stay.
+     */
+    boolean mayRefuse(long nowNanos, MemberRecord claimant, MemberRecord holder) {
+        return MemberRecords.isLaterStart(claimant, holder)
+                || nowNanos - sparedSinceNanos.computeIfAbsent(List.of(claimant.origin(), holder.origin()), first -> nowNanos)
+                        >= SENIORITY_NANOS;
     }
 
     /** Whether this newcomer waits for a name. */

@@ -128,9 +128,10 @@ final class RecordMerger {
 
     /** The node that holds the name is alive, so the newcomer cannot have it. */
     void onHolderLives(long nowNanos, NameConflicts.Verdict verdict) {
-        if (verdict.refusable()) {
-            MemberRow holder = table.get(verdict.holder());
-            refuse(nowNanos, verdict.newcomer(), holder == null ? null : holder.record());
+        MemberRow holder = table.get(verdict.holder());
+        // Another node may have refused the holder meanwhile.
+        if (verdict.refusable() && holder != null && holder.isLive() && holder.name().equals(verdict.newcomer().name())) {
+            refuse(nowNanos, verdict.newcomer(), holder.record());
         }
     }
 
@@ -264,12 +265,12 @@ final class RecordMerger {
         }
     }
 
-    private void refuse(long nowNanos, MemberRecord newcomer, @Nullable MemberRecord holder) {
-        if (nowNanos - refusedNanos < REFUSAL_GAP_NANOS) {
+    private void refuse(long nowNanos, MemberRecord newcomer, MemberRecord holder) {
+        if (!conflicts.mayRefuse(nowNanos, newcomer, holder) || nowNanos - refusedNanos < REFUSAL_GAP_NANOS) {
             return;
         }
         refusedNanos = nowNanos;
-        String by = holder == null ? "a living member" : "the living member at " + holder.gossip();
+        String by = "the living member at " + holder.gossip();
         outbox.send(
                 newcomer.gossip(),
                 new Refusal(

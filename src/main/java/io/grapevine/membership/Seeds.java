@@ -180,11 +180,28 @@ final class Seeds {
 
     /** An unknown node has answered at a member's address. If that is a seed, it is contacted at once. */
     void onNewcomer(long nowNanos, Address from) {
-        Seed seed = seeds.get(from);
-        if (seed != null) {
-            seed.nextNanos = nowNanos;
-            schedule();
+        for (Seed seed : seeds.values()) {
+            if (leadsTo(seed, from)) {
+                if (isTrusted(seed)) {
+                    // The member that was there may still be marked alive.
+                    ask(nowNanos, seed.address, seed);
+                } else {
+                    seed.nextNanos = nowNanos;
+                }
+                schedule();
+            }
         }
+    }
+
+    /** Whether a seed is this address, or the member that has answered at the seed advertises it. */
+    private boolean leadsTo(Seed seed, Address address) {
+        MemberRow member = seed.answeredBy == null ? null : table.get(seed.answeredBy);
+        return seed.address.equals(address) || member != null && member.address().equals(address);
+    }
+
+    /** Whether the seeds name no other node than this member. */
+    boolean isOnlyOther(MemberRow member) {
+        return nameOneOther() && seeds.values().stream().anyMatch(seed -> leadsTo(seed, member.address()));
     }
 
     /** Notes that this node and the one at an address cannot talk to each other. */
@@ -408,7 +425,7 @@ final class Seeds {
      * for that. The only seed of a node is exempt, because it is often the one node that has no seeds.
      */
     private boolean mayBeReassigned(Seed seed) {
-        if (!seed.isNamed || seed.address.isLoopback() || seeds.size() == (seed.twin == null ? 1 : 2)) {
+        if (isTrusted(seed)) {
             return false;
         }
         for (MemberRow gone : table.gone()) {
@@ -419,6 +436,11 @@ final class Seeds {
             }
         }
         return false;
+    }
+
+    /** Whether any node at this seed is taken for the one that the config means. */
+    private boolean isTrusted(Seed seed) {
+        return !seed.isNamed || seed.address.isLoopback() || seeds.size() == (seed.twin == null ? 1 : 2);
     }
 
     private void ask(long nowNanos, Address address, Seed seed) {

@@ -8,6 +8,7 @@ import io.grapevine.node.NodeEvent.Level;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.replication.common.ReplicationEvent;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -35,7 +36,8 @@ final class EventMessages {
         if (event instanceof MembershipEvent.Updated updated) {
             return new NodeEvent(Level.INFO, "member-updated",
                     text(updated.member()) + (updated.member().ready() ? " is ready" : " is not ready")
-                            + (updated.member().can(MemberTraits.OUT_OF_SERVICE) ? ", and on standby" : ""));
+                            + (updated.member().can(MemberTraits.OUT_OF_SERVICE) ? ", and on standby" : "")
+                            + (updated.member().can(MemberTraits.STOPPING) ? ", and about to stop" : ""));
         }
         if (event instanceof MembershipEvent.Forgotten forgotten) {
             return new NodeEvent(Level.INFO, "member-forgotten", text(forgotten.member()) + " is forgotten");
@@ -109,6 +111,13 @@ final class EventMessages {
     static NodeEvent notHandedOver(long writes) {
         return new NodeEvent(Level.WARN, "not-handed-over", "this node stops, and " + (writes == 1 ? "1 write has" : writes + " writes have")
                 + " reached no other member. Unless its snapshot brings them back, they are lost");
+    }
+
+    /** @param staying the members that may run on */
+    static NodeEvent notConfirmed(List<String> staying, long entryCount) {
+        return new NodeEvent(Level.WARN, "not-handed-over", "this node stops, and no member that stays ("
+                + String.join(", ", staying) + ") has confirmed that it has its " + entryCount + " entries and its removals."
+                + " It keeps its vote, as after a crash. Unless a snapshot brings it back, what they lack is lost");
     }
 
     /** What is wrong with a node whose advertised address is unreachable, and what to change. */

@@ -67,6 +67,10 @@ public final class Lifecycle {
         quorum.onStart(now);
     }
 
+    void onRecovered() {
+        quorum.onRecovered();
+    }
+
     void setAddressLost(boolean isLost) {
         isAddressLost = isLost;
     }
@@ -114,6 +118,11 @@ public final class Lifecycle {
     /** As {@link StartQuorum#judge}. */
     @Nullable String lacksQuorum(Now now, int unresolvedSeedCount) {
         return quorum.judge(now, unresolvedSeedCount);
+    }
+
+    /** As {@link StartQuorum#isAboutToFound}. */
+    boolean isAboutToFound() {
+        return !restoring && quorum.isAboutToFound();
     }
 
     /** As {@link StartQuorum#pollEvent}. */

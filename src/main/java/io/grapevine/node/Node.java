@@ -100,7 +100,7 @@ public final class Node {
         streams = parts.streams;
         events = parts.events;
         seedProbes = new SeedProbes(streams);
-        lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, seedProbes, now), parts);
+        lifecycle = new Lifecycle(now, new StartQuorum(settings, membership, roster.view(), seedProbes, now), parts);
         members = new ClusterMembers(map, membership, settings, () -> unresolvedSeedCount);
         staleness = new StalenessCheck(parts, lifecycle);
         memory = parts.memoryGuard;
@@ -437,6 +437,15 @@ public final class Node {
         afterInput(now);
     }
 
+    /** An operator says that these members are lost for good. A starting node also stops waiting for its seeds. */
+    public void recover(Now now, List<String> lost) {
+        lost.forEach(membership::forget);
+        roster.recover(lost);
+        lifecycle.onRecovered();
+        staleness.onMembersChanged();
+        afterInput(now);
+    }
+
     public void connect(Now now) {
         if (lifecycle.mayConnect()) {
             membership.connect(now);
@@ -462,11 +471,18 @@ public final class Node {
         }
     }
 
+    /** Tells the other members that this node will stop soon, so that they do not hand their data over to it. */
+    public void announceStop(Now now) {
+        membership.announceStop(now);
+        afterInput(now);
+    }
+
     /**
      * Makes the node unready because its process is about to end. {@link #leave} follows when all clients are served.
      */
     public void drain(Now now) {
         lifecycle.onLeaving();
+        membership.announceStop(now);
         retention.onStopping(now);
         membership.findDeadMembers(now);
         replication.drain(now);
@@ -481,25 +497,36 @@ public final class Node {
      * moment: this node may be the one that is cut off.
      */
     public boolean isDrained(Now now) {
-        return replication.isDrained(now) || membership.peerCount() == 0 && roster().members().size() == 1;
+        return replication.isDrained(now) || membership.peerCount() == 0
+                && roster().members().stream().allMatch(name -> membership.isLiving(name) || membership.hasStopped(name));
     }
 
     /** Hands over this node's entries and then its vote. To be called until it is true, and before {@link #leave}. */
     public boolean tryHandOver(Now now) {
-        boolean isDone = isDrained(now) && parts.transfers.isHandedOver() && roster.tryStop(now);
+        boolean isDone = roster.tryHandOver(now) && isDrained(now) && parts.transfers.isHandedOver() && roster.tryStop(now);
         afterInput(now);
         return isDone;
+    }
+
+    /** Whether {@link #tryHandOver} waits for a peer that stays, and is still catching up. */
+    public boolean awaitsSuccessor() {
+        return roster.awaitsHandover();
     }
 
     /** Announces that this node leaves. */
     public void leave(Now now) {
         long lost = isDrained(now) ? 0 : replication.backlog().unsharedCount();
+        // After a failed handover the node keeps its vote, or the others would be a majority without its writes.
+        if (!lifecycle.isLeaving()) {
+            roster.stopAtOnce(now);
+        } else if (isDrained(now)) {
+            roster.stop(now);
+        }
+        List<String> lacking = roster.seatsWithoutHandover();
         if (lost > 0) {
             events.add(EventMessages.notHandedOver(lost));
-        }
-        // After a failed handover the node keeps its vote, or the others would be a majority without its writes.
-        if (!lifecycle.isLeaving() || isDrained(now)) {
-            roster.stop(now);
+        } else if (!lacking.isEmpty() && map.seenCount() > 0) {
+            events.add(EventMessages.notConfirmed(lacking, map.counts().visible()));
         }
         lifecycle.onLeaving();
         membership.leave(now);

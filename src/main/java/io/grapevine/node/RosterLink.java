@@ -1,5 +1,7 @@
 package io.grapevine.node;
 
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.roster.RosterHost;
 import io.grapevine.roster.RosterView;
 import java.util.List;
@@ -21,6 +23,12 @@ final class RosterLink implements RosterHost {
     @Override
     public boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough) {
         return parts.replication.contact().hasComparedSince(nanos, isEnough);
+    }
+
+    @Override
+    public boolean tryCatchUp(Now now, Origin peer, long nanos) {
+        return parts.replication.tryCatchUp(now, peer, nanos)
+                && parts.replication.readiness().isLoaded();
     }
 
     @Override

@@ -85,6 +85,14 @@ public record RosterReport(
                 : null;
     }
 
+    /** The seats that {@code grapevine recover} gives up: none with a majority, and otherwise all unreachable ones. */
+    public List<String> lostSeats() {
+        return rows.stream()
+                .filter(row -> isConnected && !hasMajority && row.isSeated() && !isLiving(row))
+                .map(Row::name)
+                .toList();
+    }
+
     /** Whether all absences end without an operator. */
     public boolean healsByItself() {
         return hasMajority && rows.stream().allMatch(row -> command(row) == null);

@@ -20,6 +20,7 @@ public final class StalenessCheck {
     private final Replication replication;
     private final FreshnessLease lease;
     private final Standby standby;
+    private final Lifecycle lifecycle;
     private final StalenessEstimate estimate;
     private boolean wasReady;
     /** This node has every write that was acknowledged unmarked before this time. */
@@ -30,6 +31,7 @@ public final class StalenessCheck {
         replication = parts.replication;
         lease = parts.lease;
         standby = parts.standby;
+        this.lifecycle = lifecycle;
         estimate = new StalenessEstimate(parts, lifecycle);
     }
 
@@ -88,6 +90,9 @@ public final class StalenessCheck {
 
     /** Whether a stale node expects to be fresh in a moment, so that a request should wait. */
     public boolean expectsLease(Now now) {
+        if (lifecycle.isAboutToFound()) {
+            return true;
+        }
         return lease.applies(now)
                 && lease.isPending(now)
                 && replication.readiness().isLoaded()

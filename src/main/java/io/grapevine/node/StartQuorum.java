@@ -1,9 +1,11 @@
 package io.grapevine.node;
 
 import io.grapevine.base.Address;
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.roster.RosterView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -21,8 +23,12 @@ final class StartQuorum {
     private static final String WAITS = "starting: waiting to sync with the other nodes";
     private static final int MAX_NAMED = 5;
     private static final long ANSWERING_NANOS = 3_000_000_000L;
+    /** The peers of an earlier run ping its address at least once a second. */
+    private static final long LISTEN_NANOS = 1_500_000_000L;
 
     private final Membership membership;
+    private final RosterView roster;
+    private final boolean hasFixedPort;
     private final SeedProbes probes;
     private final long joinTimeoutNanos;
     /** 0: more than are missing. */
@@ -42,9 +48,14 @@ final class StartQuorum {
     /** Whether only {@link #expectsPeers} holds the node back. */
     private boolean awaitsPeers;
     private boolean hasLoggedAwaitedPeers;
+    private boolean isRecovered;
+    private long listensUntilNanos = Deadlines.NEVER;
+    private boolean awaitsFormerPeers;
 
-    StartQuorum(NodeSettings settings, Membership membership, SeedProbes probes, Now now) {
+    StartQuorum(NodeSettings settings, Membership membership, RosterView roster, SeedProbes probes, Now now) {
         this.membership = membership;
+        this.roster = roster;
+        this.hasFixedPort = settings.roster().hasFixedPort();
         this.probes = probes;
         this.joinTimeoutNanos = settings.joinTimeoutNanos();
         this.expected = settings.bootstrapExpect();
@@ -57,6 +68,12 @@ final class StartQuorum {
     void onStart(Now now) {
         startedNanos = now.nanos();
         told = false;
+        listensUntilNanos = Deadlines.NEVER;
+    }
+
+    /** An operator has given up the missing nodes. */
+    void onRecovered() {
+        isRecovered = true;
     }
 
     /** Whether the node has been ready since its start. */
@@ -78,6 +95,7 @@ final class StartQuorum {
      */
     @Nullable String judge(Now now, int unresolved) {
         awaitsPeers = false;
+        awaitsFormerPeers = false;
         if (over || !membership.connected()) {
             return null;
         }
@@ -86,6 +104,10 @@ final class StartQuorum {
         if (peers.stream().anyMatch(MemberRecord::ready)) {
             missed = false;
             return WAITS;
+        }
+        if (isRecovered) {
+            missed = false;
+            return null;
         }
         List<Address> silent = new ArrayList<>(membership.missingSeeds(now));
         silent.addAll(stalled);
@@ -101,7 +123,8 @@ final class StartQuorum {
                 awaitsPeers = missingCount == 0;
                 return awaitsPeers ? "starting: " + awaitedPeersText() : WAITS;
             }
-            return null;
+            awaitsFormerPeers = mayBeFound(now);
+            return awaitsFormerPeers ? "starting: listening for the members of an existing cluster" : null;
         }
         missed = true;
         if (text.isEmpty() || here != hereCount || unresolved != unresolvedCount || !silent.equals(missing)) {
@@ -111,6 +134,20 @@ final class StartQuorum {
             text = text();
         }
         return "starting: " + text;
+    }
+
+    /** A node that is its only seed cannot look for the cluster of its earlier run, so that has to find the node. */
+    private boolean mayBeFound(Now now) {
+        if (!hasFixedPort || !membership.seedsAreOnlySelf() || roster.current().isFounded()) {
+            return false;
+        }
+        listensUntilNanos = Deadlines.earlier(listensUntilNanos, now.nanos() + LISTEN_NANOS);
+        return !Deadlines.isDue(now.nanos(), listensUntilNanos);
+    }
+
+    /** Whether the node founds a cluster in a moment, unless an existing one finds it. */
+    boolean isAboutToFound() {
+        return awaitsFormerPeers;
     }
 
     private String awaitedPeersText() {

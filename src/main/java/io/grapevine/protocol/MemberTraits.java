@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What a member says of itself. It travels with its record, from protocol version 3 on. Only {@link #DISCONNECTED},
- * {@link #KEEPS_NOTHING}, {@link #OUT_OF_SERVICE} and {@link #ON_STANDBY} change while its process runs.
+ * {@link #STOPPING}, {@link #KEEPS_NOTHING}, {@link #OUT_OF_SERVICE} and {@link #ON_STANDBY} change while its
+ * process runs.
  *
  * <h2>Capabilities</h2>
  *
@@ -60,6 +61,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long GENERATED_NAME = 1L << 47;
     /** The member answers {@link ReplicationMessage.KeyVersions}. */
     public static final long KEY_VERSIONS = 1L << 54;
+    /** The member answers {@link RosterMessage.Type#HANDOVER_QUERY}. */
+    public static final long CONFIRMS_HANDOVERS = 1L << 42;
+    /** The member is draining or stopping, so it takes over no other member's data. */
+    public static final long STOPPING = 1L << 43;
     /** The member's writes skip the peers that are {@link #ON_STANDBY}. */
     public static final long KNOWS_STANDBY = 1L << 55;
     /** The member fails its readiness probe, because it is on standby, or on its way there or back. */
@@ -67,7 +72,7 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The member has no clients and no lease, so writes need not wait for it. */
     public static final long ON_STANDBY = 1L << 57;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS | KNOWS_STANDBY;
+    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS | KNOWS_STANDBY | CONFIRMS_HANDOVERS;
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
  *
  * <ul>
  * <li>66: {@code ROSTER}: length; the digest, 6 bytes. A report ends there, because each probe carries one. The others
- *     go on with {@code u8} 1 query, 2 synced or 3 state, and a state with the encoded roster
+ *     go on with {@code u8} 1 query, 2 synced, 3 state, 4 handover query or 5 handover done, and a state with the
+ *     encoded roster
  * </ul>
  *
  * @param digest a hash of the roster, 48 bits
@@ -30,7 +31,11 @@ public record RosterMessage(Type type, long digest, ByteBuffer roster) implement
         /** A report from a node that has compared its entries with its peers since it learned of the marks. */
         SYNCED,
         /** A report with the whole roster. */
-        STATE
+        STATE,
+        /** A report from a stopping node, which asks the receiver to fetch its entries. */
+        HANDOVER_QUERY,
+        /** A report from a node that is not stopping, and has all that the receiver had at its first such query. */
+        HANDOVER_DONE
     }
 
     public RosterMessage(Type type, long digest) {

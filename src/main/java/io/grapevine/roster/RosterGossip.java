@@ -129,8 +129,13 @@ final class RosterGossip {
         if (peer.askedDigest != saved.digest() || now.nanos() - peer.askedNanos >= retryNanos(member)) {
             peer.askedDigest = saved.digest();
             peer.askedNanos = now.nanos();
-            send(member, new RosterMessage(RosterMessage.Type.QUERY, saved.digest()));
+            send(member, RosterMessage.Type.QUERY);
         }
+    }
+
+    /** Sends a message without the rows. */
+    void send(MemberRecord to, RosterMessage.Type type) {
+        enqueue(to, new RosterMessage(type, saved.digest()));
     }
 
     /** Asks again for the rosters that have not arrived. */
@@ -157,7 +162,7 @@ final class RosterGossip {
             } else if (member != null) {
                 RosterMessage.Type type =
                         isSaved() && isSynced.getAsBoolean() ? RosterMessage.Type.SYNCED : RosterMessage.Type.REPORT;
-                send(member, new RosterMessage(type, saved.digest()));
+                send(member, type);
             }
         }
         askers.clear();
@@ -176,6 +181,10 @@ final class RosterGossip {
 
     Roster roster() {
         return roster;
+    }
+
+    boolean hasDisk() {
+        return saver != null;
     }
 
     boolean isSaved() {
@@ -229,7 +238,7 @@ final class RosterGossip {
             if (hasOwnChange) {
                 sendState(now, member);
             } else {
-                send(member, report());
+                send(member, RosterMessage.Type.REPORT);
             }
         }
         hasOwnChange &= !isSaved();
@@ -240,11 +249,11 @@ final class RosterGossip {
         if (peer.sentDigest != saved.digest() || now.nanos() - peer.sentNanos >= retryNanos(member)) {
             peer.sentDigest = saved.digest();
             peer.sentNanos = now.nanos();
-            send(member, new RosterMessage(RosterMessage.Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
+            enqueue(member, new RosterMessage(RosterMessage.Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
         }
     }
 
-    private void send(MemberRecord to, RosterMessage message) {
+    private void enqueue(MemberRecord to, RosterMessage message) {
         if (outgoing.size() < MAX_QUEUED) {
             outgoing.add(new AddressedMessage<>(to.gossip(), message));
         }

@@ -1,5 +1,7 @@
 package io.grapevine.roster;
 
+import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -13,6 +15,9 @@ public interface RosterHost {
      * @param isEnough judges the names of those peers
      */
     boolean hasComparedSince(long nanos, Predicate<Set<String>> isEnough);
+
+    /** Whether this node has all that a peer had at a time. If not, it begins to fetch that. */
+    boolean tryCatchUp(Now now, Origin peer, long nanos);
 
     /** The answers of the {@link RosterView} may have changed. */
     void onChange();

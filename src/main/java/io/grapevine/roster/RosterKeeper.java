@@ -36,10 +36,14 @@ public final class RosterKeeper {
     /** How long a stopping node waits for new members to get their votes, and again for peers to hear of its stop. */
     private static final long STOP_WAIT_NANOS = 2_000_000_000L;
 
+    /** So many seats look for the restarts of the others. */
+    private static final int WATCHER_COUNT = 3;
+
     private final Membership membership;
     private final RosterHost host;
     private final RosterGossip gossip;
     private final SeatPlanner planner;
+    private final Handover handover;
     private final Absences absences;
     private final FormerPeers formerPeers;
     private final RosterView view;
@@ -71,6 +75,7 @@ public final class RosterKeeper {
         this.host = host;
         gossip = new RosterGossip(membership);
         planner = new SeatPlanner(membership);
+        handover = new Handover(membership, gossip, planner, host);
         absences = new Absences(membership, map.hlc(), settings.forgetAfterNanos());
         formerPeers = new FormerPeers(membership, map);
         view = new RosterView(membership, gossip, formerPeers);
@@ -106,8 +111,14 @@ public final class RosterKeeper {
     /** @throws IOException if the message has a malformed roster. It then changes nothing */
     public void onMessage(Now now, Origin sender, RosterMessage message) throws IOException {
         MemberRecord member = membership.member(sender);
-        if (member != null) {
-            gossip.onMessage(now, member, message);
+        if (member == null) {
+            return;
+        }
+        gossip.onMessage(now, member, message);
+        if (message.type() == RosterMessage.Type.HANDOVER_QUERY) {
+            handover.onQuery(now, member);
+        } else if (message.type() == RosterMessage.Type.HANDOVER_DONE) {
+            handover.onConfirmed(member);
         }
     }
 
@@ -142,6 +153,15 @@ public final class RosterKeeper {
         }
     }
 
+    /** Takes the seats of lost members at once, which is unsafe if they still run. */
+    public void recover(List<String> lost) {
+        mayFoundAlone = true;
+        gossip.set(roster().with(roster().rows().stream()
+                .filter(row -> lost.contains(row.name()) && !membership.isLiving(row.name()))
+                .map(row -> row.with(Presence.FORGOTTEN, 0, 0).with(Seat.OUT))
+                .toList()));
+    }
+
     /**
      * Whether the roster lets a starting node become ready. To be called once nothing else holds the node back. If no
      * peer has a roster, this founds one.
@@ -153,6 +173,14 @@ public final class RosterKeeper {
             gossip.set(planner.found(roster()));
         }
         return isJoined;
+    }
+
+    /** Lets the nodes that stay fetch this node's data. To be called until it returns true. */
+    public boolean tryHandOver(Now now) {
+        if (needsHandover()) {
+            handover.ask(now);
+        }
+        return !awaitsHandover();
     }
 
     /** Hands over this node's vote, after its data. To be called until it returns true, and then the node leaves. */
@@ -172,10 +200,19 @@ public final class RosterKeeper {
                         .allMatch(row -> !row.counts() || !isHealthy(row) || informed.test(row.name()));
     }
 
-    /** Abstains, unless this is the last node that votes. */
+    /** Abstains if the {@link Handover} allows that. */
     public void stop(Now now) {
+        stop(now, !needsHandover() || handover.isConfirmed());
+    }
+
+    /** For simulations that skip the handover: abstains if another node votes. */
+    public void stopAtOnce(Now now) {
+        stop(now, !isLastVoter());
+    }
+
+    private void stop(Now now, boolean abstains) {
         Row own = roster().row(membership.self().name());
-        if (stoppedNanos == Deadlines.NEVER && own != null && !isLastVoter()) {
+        if (stoppedNanos == Deadlines.NEVER && own != null && abstains) {
             gossip.set(roster().with(own.with(Run.STOPPED)));
         }
         stoppedNanos = Deadlines.earlier(stoppedNanos, now.nanos());
@@ -193,6 +230,7 @@ public final class RosterKeeper {
         }
         announce(now);
         gossip.flush(now, this::isSynced);
+        membership.watchForRestarts(now, this::watchedSeats);
     }
 
     // ---- outputs
@@ -200,6 +238,16 @@ public final class RosterKeeper {
     /** The message that goes with each digest of entries, and with each reply that counts towards a majority. */
     public RosterMessage report() {
         return gossip.report();
+    }
+
+    /** Whether this node is stopping, and a peer that stays is still fetching its data. */
+    public boolean awaitsHandover() {
+        return needsHandover() && handover.isPending();
+    }
+
+    /** The seats that may run on, if this node has kept its vote and none of them is known to have its data. */
+    public List<String> seatsWithoutHandover() {
+        return roster().rowOrNew(membership.self().name()).counts() ? handover.lackingNames() : List.of();
     }
 
     public @Nullable AddressedMessage<RosterMessage> pollOutgoing() {
@@ -335,16 +383,31 @@ public final class RosterKeeper {
         return peer == null ? row.name().equals(membership.self().name()) : peer.state() == MemberState.ALIVE;
     }
 
+    private List<String> watchedSeats() {
+        List<String> names = view.seats().names();
+        boolean isWatcher = names.stream()
+                .filter(membership::isLiving)
+                .limit(WATCHER_COUNT)
+                .anyMatch(membership.self().name()::equals);
+        return isWatcher || membership.peerCount() < WATCHER_COUNT ? names : List.of();
+    }
+
+    private boolean needsHandover() {
+        return stoppedNanos == Deadlines.NEVER
+                && roster().rowOrNew(membership.self().name()).counts();
+    }
+
     private boolean isLastVoter() {
         return roster().rowOrNew(membership.self().name()).votes()
-                && roster().seated().stream().noneMatch(row -> row.votes() && membership.peerNamed(row.name()) != null);
+                && handover.successors().stream()
+                        .noneMatch(peer -> roster().rowOrNew(peer.name()).votes());
     }
 
     private boolean awaitsSuccessor() {
         boolean isLast = isLastVoter();
         return roster().rowOrNew(membership.self().name()).votes()
                 && view.reachesMajority()
-                && membership.peers().stream()
+                && handover.successors().stream()
                         .anyMatch(peer -> (isLast || peer.ready()) && planner.awaitsVote(roster(), peer));
     }
 

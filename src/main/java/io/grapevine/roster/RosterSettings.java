@@ -5,11 +5,12 @@ package io.grapevine.roster;
  *
  * @param forgetAfterNanos {@code gossip.forgetAfter}, or {@link #NEVER}
  * @param expectsPeers whether the config says that the cluster has several nodes
+ * @param hasFixedPort whether an earlier run had the same gossip port, at which its peers look for this one
  */
-public record RosterSettings(long forgetAfterNanos, boolean expectsPeers) {
+public record RosterSettings(long forgetAfterNanos, boolean expectsPeers, boolean hasFixedPort) {
 
     public static final long NEVER = Long.MAX_VALUE;
-    public static final RosterSettings DEFAULT = new RosterSettings(24 * 3_600_000_000_000L, false);
+    public static final RosterSettings DEFAULT = new RosterSettings(24 * 3_600_000_000_000L, false, false);
 
     public RosterSettings {
         if (forgetAfterNanos <= 0) {

@@ -1,5 +1,6 @@
 package io.grapevine.roster;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
@@ -19,9 +20,15 @@ final class SeatPlanner {
     static final long JOIN_AFTER_NANOS = 3_000_000_000L;
     static final long LEAVE_AFTER_NANOS = 30_000_000_000L;
 
+    /** A name that got its seat up to so long before another was declared dead is taken for its replacement. */
+    private static final long DETECTION_NANOS = 10_000_000_000L;
+
     private final Membership membership;
     private Map<String, Long> goneSinceNanos = new TreeMap<>();
     private Map<String, Long> readySinceNanos = new TreeMap<>();
+    private List<String> seatHolders = List.of();
+    /** When a name last got a seat. */
+    private long seatedNanos = Deadlines.NEVER;
 
     SeatPlanner(Membership membership) {
         this.membership = membership;
@@ -50,6 +57,14 @@ final class SeatPlanner {
             }
         }
         goneSinceNanos = gone;
+        List<String> holders = roster.seated().stream()
+                .filter(row -> row.seat() == Seat.IN)
+                .map(Row::name)
+                .toList();
+        if (!seatHolders.isEmpty() && !seatHolders.containsAll(holders)) {
+            seatedNanos = now.nanos();
+        }
+        seatHolders = holders;
     }
 
     /**
@@ -64,10 +79,12 @@ final class SeatPlanner {
         int spareVotes = Roster.lead(roster.seated(), membership::isLiving) - 1;
         List<Row> leaving = new ArrayList<>();
         for (Row row : surplus) {
-            long goneNanos = now.nanos() - goneSinceNanos.getOrDefault(row.name(), now.nanos());
+            long sinceNanos = goneSinceNanos.getOrDefault(row.name(), now.nanos());
+            boolean isReplaced = !joining.isEmpty()
+                    || seatedNanos != Deadlines.NEVER && sinceNanos - seatedNanos < DETECTION_NANOS;
             if (membership.isLiving(row.name())
                     ? leaving.size() < spareVotes / 2
-                    : row.isForgotten() || goneNanos >= LEAVE_AFTER_NANOS) {
+                    : row.isForgotten() || isDead(row) && isReplaced || now.nanos() - sinceNanos >= LEAVE_AFTER_NANOS) {
                 leaving.add(row.with(Seat.LEAVING));
             }
         }

@@ -12,8 +12,9 @@
  * <li>A seat changes in two steps. A node <i>marks</i> a name as joining or leaving, and <i>commits</i> the marks when
  *     a majority has reported the same roster. A marked name counts against a side and never for it, so that majority
  *     is one of the seats before the change and of those after it, as in Raft's joint consensus.
- * <li>A node that stops in order <i>abstains</i>. The others may then be a majority without it, so its next run does
- *     not vote until they know that it is back.
+ * <li>A node that stops in order <i>abstains</i>. The others may then be a majority without it, so they first
+ *     confirm that they have its data ({@code Handover}), and its next run does not vote until they know that it is
+ *     back.
  * <li>A node reports only what it has saved, and counts a reply only after it has merged its sender's roster.
  * <li>Rosters merge as a whole, so whoever learns of a change also learns of all that its author knew.
  * </ol>

@@ -67,6 +67,31 @@ final class NameConflictScenario {
         }
     }
 
+    /** Each of the two has a side on which it holds the name. With one member, that side has only the node itself. */
+    @ParameterizedTest
+    @CsvSource({"1, 0", "3, 0", "3, 1", "3, 2", "5, 2"})
+    void oneOfTwoNodesStaysIfEachHasHeldTheNameBehindAPartition(int size, int besideReplacement) {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            Network network = new Network(seed);
+            List<Host> hosts = List.copyOf(network.startMany(size));
+            network.run(10 * SECONDS);
+            Host old = hosts.get(0);
+            List<Host> oldSide = hosts.subList(0, size - besideReplacement);
+            network.path = (from, to) -> oldSide.contains(from) == oldSide.contains(to);
+            network.run(30 * SECONDS);
+            Host replacement = network.start("node-0", Network.address(77));
+            List<Address> seeds = network.hosts.stream().map(host -> host.address).toList();
+            network.hosts.forEach(host -> network.seed(host, seeds));
+            network.run(network.random.nextLong(SECONDS, 20 * SECONDS));
+
+            network.path = (from, to) -> true;
+            network.run(90 * SECONDS);
+
+            assertThat(network.hosts).as("seed %d", seed).filteredOn(NameConflictScenario::isRefused)
+                    .singleElement().isIn(old, replacement);
+        }
+    }
+
     /** The newcomer learns of other members from the holder, and has to end although it obeys only them from then on. */
     @ParameterizedTest
     @CsvSource({"1, 0", "3, 0", "3, 0.2"})

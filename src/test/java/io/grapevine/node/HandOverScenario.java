@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
+import io.grapevine.roster.Row;
 import io.grapevine.testkit.Slow;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
@@ -66,6 +68,16 @@ final class HandOverScenario {
         return member.node().isDrained(cluster.now());
     }
 
+    /** Polls as the process does. */
+    private void handOver(Member member, long limitNanos) {
+        boolean[] isDone = {false};
+        for (long passed = 0; !isDone[0]; passed += 10 * MILLI) {
+            assertThat(passed).as("the time for the handover").isLessThan(limitNanos);
+            member.input((node, now) -> isDone[0] = node.tryHandOver(now));
+            cluster.run(10 * MILLI);
+        }
+    }
+
     private static List<String> lost(Member member) {
         return member.events.stream().filter(event -> event.kind().equals("not-handed-over")).map(NodeEvent::text).toList();
     }
@@ -103,7 +115,7 @@ final class HandOverScenario {
         cut.input((node, now) -> node.drain(now));
         cluster.run(SECOND);
         heal();
-        cluster.await("handed over", DRAIN - 2 * SECOND, () -> isDrained(cut));
+        handOver(cut, DRAIN - 2 * SECOND);
         cut.leave();
         cluster.run(250 * MILLI);
         cut.crash();
@@ -126,6 +138,43 @@ final class HandOverScenario {
         last.leave();
         cluster.run(SECOND);
         assertThat(lost(last)).isEmpty();
+    }
+
+    @Test
+    void saysThatNoMemberThatStaysHasItsEntries() {
+        List<Member> nodes = ready(3);
+        cutOff(nodes.get(0));
+        write(nodes.get(1));
+        cluster.run(20 * SECOND);
+        List<Member> stopping = nodes.subList(1, 3);
+        stopping.forEach(member -> member.input(Node::drain));
+        cluster.run(100 * MILLI);
+        stopping.forEach(member -> handOver(member, SECOND));
+        stopping.forEach(Member::leave);
+        cluster.run(SECOND);
+        for (Member member : stopping) {
+            assertThat(lost(member)).singleElement().asString().contains("(n0)", "600 entries", "keeps its vote");
+        }
+    }
+
+    @Test
+    void aDrainingNodeTakesOverNoVote() {
+        List<Member> nodes = ready(2);
+        nodes.get(0).input(Node::announceStop);
+        nodes.get(1).input(Node::drain);
+        handOver(nodes.get(1), SECOND);
+        assertThat(nodes.get(1).node().roster().rows()).hasSize(2).allMatch(Row::votes);
+    }
+
+    @Test
+    void abstainsBesideNodesThatCannotConfirm() {
+        for (int i = 0; i < 2; i++) {
+            cluster.join("old" + i, given -> given.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE));
+        }
+        Member stopping = ready(1).get(2);
+        stopping.input(Node::drain);
+        handOver(stopping, SECOND);
+        assertThat(cluster.members.get(0).node().roster().rows()).filteredOn(Row::counts).hasSize(2);
     }
 
     @Test

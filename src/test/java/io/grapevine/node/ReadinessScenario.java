@@ -29,7 +29,7 @@ final class ReadinessScenario {
     @Test
     void aLoneNodeThatExpectsPeersWaitsAndNamesTheSetting() {
         SimulatedCluster cluster =
-                new SimulatedCluster(1, given -> given.withRoster(new RosterSettings(RosterSettings.NEVER, true)));
+                new SimulatedCluster(1, given -> given.withRoster(new RosterSettings(RosterSettings.NEVER, true, false)));
         Member alone = cluster.start(1).get(0);
         cluster.run(9 * SECOND);
         assertThat(alone.ready()).isFalse();

@@ -24,7 +24,7 @@ final class RosterScenario {
     private final SimulatedCluster cluster = new SimulatedCluster(
             1,
             given -> SimulatedCluster.withMaxBytes(given, 1 << 20)
-                    .withRoster(new RosterSettings(forgetAfterNanos, false)));
+                    .withRoster(new RosterSettings(forgetAfterNanos, false, false)));
 
     private List<Member> start(int count) {
         List<Member> members = new ArrayList<>(cluster.start(count));

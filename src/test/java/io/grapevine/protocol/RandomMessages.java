@@ -169,7 +169,7 @@ public final class RandomMessages {
             case SLOW_PEERS ->
                 new LeaseMessage.SlowPeers(random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList());
             case ROSTER -> {
-                RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(4)];
+                RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(6)];
                 byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300) : 0];
                 random.nextBytes(roster);
                 yield new RosterMessage(type, random.nextLong() >>> 16, ByteBuffer.wrap(roster));

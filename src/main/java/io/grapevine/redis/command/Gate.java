@@ -170,10 +170,10 @@ public final class Gate {
         if (elsewhere != null) {
             return elsewhere;
         }
-        checkLoaded(command);
-        if (mayWait && stale.mustWait(client, command)) {
+        if (mayWait && stale.mustWait(client, command, loading.isOn())) {
             return stale.afterWait((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }
+        checkLoaded(command);
         if (stale.mustCatchUp(client, command, request)) {
             return stale.afterCatchUp((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }

@@ -22,9 +22,12 @@ final class StaleCommands {
         this.changes = loop.cache().router().staleChanges();
     }
 
-    /** A plain {@code SET} waits too, so that its node has a lease when it has to skip a peer. */
-    boolean mustWait(Client client, Command command) {
-        return (command.mayWrite() && command.usesEntries() || command.isExec())
+    /**
+     * A plain {@code SET} waits too, so that its node has a lease when it has to skip a peer. A read waits only if it
+     * would be refused otherwise.
+     */
+    boolean mustWait(Client client, Command command, boolean isLoading) {
+        return ((command.mayWrite() || isLoading) && command.usesEntries() || command.isExec())
                 && !client.isAtLeader()
                 && changes.mustWait();
     }

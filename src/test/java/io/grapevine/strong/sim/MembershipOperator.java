@@ -28,6 +28,7 @@ final class MembershipOperator {
     private final Simulator simulator;
     private final MembershipRun run;
     private final AbsenceJudge absences;
+    private final StopEpisodes stops;
     /** The servers that run, or will run again. */
     private final List<Machine> servers;
     /** The nodes that are gone for good, but may still count. */
@@ -42,6 +43,7 @@ final class MembershipOperator {
         this.simulator = deployment.simulator;
         this.run = new MembershipRun(deployment);
         this.absences = new AbsenceJudge(run);
+        this.stops = new StopEpisodes(run);
         this.servers = new ArrayList<>(deployment.cluster.machines);
     }
 
@@ -58,12 +60,15 @@ final class MembershipOperator {
         run.start(servers);
         recover();
         do {
-            switch (simulator.random.nextInt(12)) {
+            switch (simulator.random.nextInt(18)) {
                 case 0 -> loseServers();
                 case 1 -> crashLoop();
                 case 2 -> scaleAndReturn();
                 case 3 -> renewDuringRestarts();
                 case 4 -> expireAfterLoss();
+                case 5, 6, 7, 8 -> stopServers();
+                case 9 -> replaceInQuickSuccession();
+                case 10 -> loseMajority();
                 default -> mixFaults();
             }
         } while (simulator.nanos() < RUN_NANOS);
@@ -165,6 +170,55 @@ final class MembershipOperator {
             run.demandRecovery(Acks.MAJORITY);
             run.start(List.of(addServer()));
             updateSeeds();
+        }
+        recover();
+    }
+
+    /** Servers crash and return under new names. Each crashes when the last replacement has been ready for 10 s. */
+    private void replaceInQuickSuccession() {
+        awaitStable();
+        for (Machine lost : choose(servers, simulator.random.nextInt(2, 4))) {
+            run.crash(List.of(lost));
+            retire(lost);
+            run.join(List.of(addServer()));
+            updateSeeds();
+            run.pass(simulator.duration(10 * SECOND, 15 * SECOND));
+        }
+        recover();
+    }
+
+    /** At least half of the servers are lost for good. Those that remain may have restarted. */
+    private void loseMajority() {
+        awaitStable();
+        List<Machine> lost = choose(servers, simulator.random.nextInt((servers.size() + 1) / 2, servers.size()));
+        if (servers.stream().allMatch(server -> server.hasDisk) && simulator.chance(0.5)) {
+            run.stop(servers);
+            run.start(servers.stream().filter(server -> !lost.contains(server)).toList());
+        } else {
+            run.crash(lost);
+        }
+        run.pass(LEAVE_NANOS);
+        run.recover();
+        lost.forEach(this::retire);
+        while (servers.size() < MIN_SERVERS) {
+            run.join(List.of(addServer()));
+        }
+        updateSeeds();
+        recover();
+    }
+
+    private void stopServers() {
+        awaitStable();
+        Machine one = simulator.pick(servers);
+        switch (simulator.random.nextInt(one.hasDisk ? 4 : 2)) {
+            case 0 -> {
+                if (!deployment.cluster.isStatefulSet) {
+                    stops.restartOnlySeed(one, simulator.chance(0.5), simulator.duration(MILLI, 40 * SECOND));
+                }
+            }
+            case 1 -> stops.stopBesideLaggard(servers, one, simulator.duration(500 * MILLI, 30 * SECOND));
+            case 2 -> stops.restartBesideCrashed(servers, one, servers.size() > MIN_SERVERS || simulator.chance(0.5));
+            default -> stops.stopAll(servers, one);
         }
         recover();
     }

@@ -25,10 +25,12 @@ final class MembershipRun {
     private static final long OBSERVE_NANOS = 500 * MILLI;
     private static final long MAX_REQUEST_PAUSE_NANOS = 12 * SECOND;
     private static final long DELIVERY_NANOS = 20 * MILLI;
+    private static final int LARGE_VALUE_BYTES = 100_000;
 
     final Deployment deployment;
     final Simulator simulator;
     final MajorityJudge judge;
+    final UnmarkedReads reads;
 
     private long nextRequestNanos;
 
@@ -36,6 +38,7 @@ final class MembershipRun {
         this.deployment = deployment;
         this.simulator = deployment.simulator;
         this.judge = new MajorityJudge(deployment);
+        this.reads = new UnmarkedReads(deployment);
     }
 
     // ---- actions
@@ -54,22 +57,31 @@ final class MembershipRun {
 
     /** Sends SIGTERM to all these nodes at once, and waits for their end. */
     void stop(List<Machine> machines) {
+        stop(machines, 0);
+    }
+
+    /** The same, but each signal arrives at a random moment within a time. */
+    void stop(List<Machine> machines, long spreadNanos) {
         deployment.note("stops " + machines);
-        end(machines, true);
+        end(machines, true, spreadNanos);
     }
 
     void crash(List<Machine> machines) {
         deployment.note("kills " + machines);
-        end(machines, false);
+        end(machines, false, 0);
     }
 
-    private void end(List<Machine> machines, boolean isOrderly) {
+    private void end(List<Machine> machines, boolean isOrderly, long spreadNanos) {
         judge.observe();
         machines.forEach(machine -> judge.beforeEnd(machine, isOrderly));
         simulator.run(DELIVERY_NANOS);
         List<NodeProcess> nodes =
                 machines.stream().map(MembershipRun::processOf).toList();
-        nodes.forEach(isOrderly ? NodeProcess::stop : NodeProcess::kill);
+        if (spreadNanos > 0) {
+            nodes.forEach(node -> simulator.after(simulator.random.nextLong(spreadNanos), node::stop));
+        } else {
+            nodes.forEach(isOrderly ? NodeProcess::stop : NodeProcess::kill);
+        }
         if (!simulator.runUntil(() -> nodes.stream().noneMatch(NodeProcess::isAlive), 30 * SECOND)) {
             throw new Violation("no stop", describe());
         }
@@ -96,6 +108,29 @@ final class MembershipRun {
         }
     }
 
+    /** Runs {@code grapevine recover} at one node. The survivors have to serve again, with all that they had. */
+    void recover() {
+        List<Machine> survivors = deployment.running();
+        Machine called = simulator.pick(survivors);
+        String key = "kept-" + simulator.nanos();
+        at(simulator.pick(survivors)).put(key);
+        deployment.note("runs recover at " + called);
+        judge.suspend("recover");
+        List<String> lost = at(called).lostSeats();
+        survivors.forEach(survivor -> at(survivor).recover(lost));
+        demand("not recovered", 15 * SECOND, () -> areAllFresh() && acknowledgeAll(Acks.ALL));
+        demand("lost write", 5 * SECOND, () -> survivors.stream().allMatch(one -> at(one).shows(key)));
+    }
+
+    /** Writes a value that exceeds a datagram, and waits for its unmarked acknowledgement. */
+    void promise(Machine writer, String key) {
+        demand("stays stale", 5 * SECOND, at(writer)::isFresh);
+        if (!at(writer).putUnmarked(key, new byte[LARGE_VALUE_BYTES])) {
+            throw new Violation("marked write", writer + " has marked " + key + ": " + describe());
+        }
+        reads.onAcknowledged(key, true);
+    }
+
     // ---- time
 
     /** Moves all clocks ahead. */
@@ -119,6 +154,7 @@ final class MembershipRun {
             }
             simulator.run(Math.min(OBSERVE_NANOS, endNanos - simulator.nanos()));
             judge.observe();
+            reads.check();
             if (simulator.nanos() >= nextRequestNanos) {
                 judge.sendRequests();
                 nextRequestNanos = simulator.nanos() + simulator.random.nextLong(MAX_REQUEST_PAUSE_NANOS);

@@ -67,6 +67,64 @@ final class MembershipScenario {
         });
     }
 
+    @Test
+    void nodesAreReplacedUnderNewNamesSecondsApart() {
+        inCluster(Layout.HOSTS, 3, false, run -> {
+            for (int index = 0; index < 2; index++) {
+                run.crash(machines(run, index));
+                run.join(List.of(run.deployment.addServer()));
+                run.pass(10 * SECOND);
+            }
+            run.demandRecovery(Acks.ALL);
+        });
+    }
+
+    @ParameterizedTest(name = "{0}, the survivor has restarted: {1}")
+    @CsvSource({"HOSTS, false", "HOSTS, true", "PODS, true"})
+    void recoverRevivesTheLastOfThree(Layout layout, boolean hasRestarted) {
+        inCluster(layout, 3, true, run -> {
+            if (hasRestarted) {
+                run.stop(machines(run, 0, 1, 2));
+                run.start(machines(run, 0));
+            } else {
+                run.crash(machines(run, 1, 2));
+            }
+            run.pass(LEAVE_NANOS);
+            assertMinority(run, machines(run, 0));
+            run.recover();
+        });
+    }
+
+    // ---- stops
+
+    @ParameterizedTest(name = "orderly: {0}, down for {1} s")
+    @CsvSource({"true, 0", "false, 0", "true, 12", "false, 100"})
+    void theOnlySeedIsFoundBeforeItFounds(boolean isOrderly, int downSeconds) {
+        inCluster(Layout.HOSTS, 3, false, run -> new StopEpisodes(run)
+                .restartOnlySeed(machine(run, 0), isOrderly, downSeconds * SECOND));
+    }
+
+    @ParameterizedTest(name = "disks: {0}, lag of {1} s")
+    @CsvSource({"false, 3", "true, 3", "false, 30", "true, 30"})
+    void twoNodesStopBesideOneThatLags(boolean haveDisks, int lagSeconds) {
+        inCluster(Layout.PODS, 3, haveDisks, run -> new StopEpisodes(run)
+                .stopBesideLaggard(run.deployment.running(), machine(run, 0), lagSeconds * SECOND));
+    }
+
+    @ParameterizedTest(name = "at once: {0}")
+    @ValueSource(booleans = {false, true})
+    void twoNodesRestartRightAfterTheThirdHasCrashed(boolean isAtOnce) {
+        inCluster(Layout.HOSTS, 3, true, run -> new StopEpisodes(run)
+                .restartBesideCrashed(run.deployment.running(), machine(run, 2), isAtOnce));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void anyTwoPodsWorkAfterAllHaveStoppedTogether(int missing) {
+        inCluster(Layout.PODS, 3, true, run -> new StopEpisodes(run)
+                .stopAll(run.deployment.running(), machine(run, missing)));
+    }
+
     // ---- partitions
 
     @Test

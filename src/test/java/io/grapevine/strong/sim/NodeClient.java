@@ -14,9 +14,12 @@ import io.grapevine.cache.WriteResult;
 import io.grapevine.driver.StalenessView;
 import io.grapevine.node.Node;
 import io.grapevine.node.Readiness;
+import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +73,18 @@ final class NodeClient {
         return cache.put(key.getBytes(UTF_8), key.getBytes(UTF_8), options);
     }
 
+    /** Waits for the reply to a write, and returns whether that lacks the stale mark. */
+    boolean putUnmarked(String key, byte[] value) {
+        SimulatedThread thread = new SimulatedThread(node.simulator(), node);
+        SimulatedRequest request = new SimulatedRequest(node, new SimulatedEventLoop(thread, node.machine().clock));
+        List<Boolean> marks = new ArrayList<>();
+        request.begin(true, () -> {
+            cache.put(key.getBytes(UTF_8), value, WriteOptions.DEFAULT);
+            thread.execute(() -> request.reply(marks::add));
+        });
+        return node.simulator().runUntil(() -> !marks.isEmpty(), 5 * Simulator.SECOND) && !marks.get(0);
+    }
+
     WriteResult remove(String key) {
         return cache.remove(key.getBytes(UTF_8), Precondition.NONE);
     }
@@ -108,6 +123,16 @@ final class NodeClient {
     /** This node's part of {@code forget --force}. */
     void forgetByForce(String name) {
         node.driver().run((core, now) -> core.forgetMember(now, name));
+    }
+
+    /** The names that {@code grapevine recover} would give up. */
+    List<String> lostSeats() {
+        return node.driver().call((core, now) -> RosterReport.of(core).lostSeats());
+    }
+
+    /** This node's part of {@code grapevine recover}. */
+    void recover(List<String> lost) {
+        node.driver().run((core, now) -> core.recover(now, lost));
     }
 
     @Override

@@ -50,6 +50,7 @@ final class NodeProcess {
     private static final CacheSettings CACHE = new CacheSettings(1 << 20, VersionedEntry.FOREVER);
     private static final long CLIENT_DRAIN_NANOS = 1_500 * MILLI;
     private static final long DRAIN_NANOS = 10 * SECOND;
+    private static final long EXTRA_DRAIN_NANOS = 7 * SECOND;
     private static final long LEAVE_NANOS = 250 * MILLI;
     private static final long POLL_NANOS = 10 * MILLI;
 
@@ -113,7 +114,7 @@ final class NodeProcess {
                 .withCapabilities(
                         machine.isPreviousRelease ? MemberTraits.OF_PREVIOUS_RELEASE : MemberTraits.OF_EACH_NODE)
                 .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
-                .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1));
+                .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1, true));
     }
 
     // ---- start and end
@@ -163,7 +164,10 @@ final class NodeProcess {
         redis.endConnections();
         await(() -> !redis.hasConnections(), CLIENT_DRAIN_NANOS, () -> {
             redis.stop();
-            await(() -> driver.call(Node::tryHandOver), DRAIN_NANOS, this::leave);
+            await(() -> driver.call(Node::tryHandOver), DRAIN_NANOS, () -> {
+                boolean goesOn = !machine.hasDisk && driver.call((node, now) -> node.awaitsSuccessor());
+                await(() -> driver.call(Node::tryHandOver), goesOn ? EXTRA_DRAIN_NANOS : 0, this::leave);
+            });
         });
     }
 

@@ -1,0 +1,60 @@
+package io.grapevine.membership;
+
+import io.grapevine.protocol.MemberTraits;
+import java.util.List;
+import java.util.function.Supplier;
+
+/**
+ * Pings members that may restart without knowing their cluster, as the only seed does if it has no disk. The new
+ * process answers as a {@linkplain Introductions stranger}, and is then contacted if its address is a seed.
+ */
+final class RestartWatch {
+
+    /** Both intervals leave room for the node's ticks, so that pings go out five times and once a second. */
+    private static final long FAST_INTERVAL_NANOS = 150_000_000L;
+
+    private static final long SLOW_INTERVAL_NANOS = 900_000_000L;
+
+    /** For so long after its end, a member is pinged at the fast rate. */
+    private static final long FAST_PHASE_NANOS = 5_000_000_000L;
+
+    private final MemberTable table;
+    private final MembershipOutput outbox;
+    private final Seeds seeds;
+    private long fastNanos;
+    private long slowNanos;
+
+    RestartWatch(long nowNanos, MembershipContext common, Seeds seeds) {
+        this.table = common.table();
+        this.outbox = common.outbox();
+        this.seeds = seeds;
+        fastNanos = nowNanos;
+        slowNanos = nowNanos;
+    }
+
+    void advance(long nowNanos, Supplier<List<String>> names) {
+        if (nowNanos - fastNanos < FAST_INTERVAL_NANOS) {
+            return;
+        }
+        fastNanos = nowNanos;
+        boolean isSlowPingDue = nowNanos - slowNanos >= SLOW_INTERVAL_NANOS;
+        slowNanos = isSlowPingDue ? nowNanos : slowNanos;
+        for (String name : names.get()) {
+            MemberRow live = table.liveByName(name);
+            MemberRow member = live != null ? live : table.lastGone(name);
+            if (member != null && isDue(nowNanos, member, isSlowPingDue)) {
+                outbox.ping(member, outbox.nextSequence());
+            }
+        }
+    }
+
+    private boolean isDue(long nowNanos, MemberRow member, boolean isSlowPingDue) {
+        if (member.isLive()) {
+            // A crashed process can be back before the failure detector has probed it.
+            return nowNanos - member.heardNanos() >= SLOW_INTERVAL_NANOS && seeds.isOnlyOther(member);
+        }
+        return (isSlowPingDue || nowNanos - member.sinceNanos() < FAST_PHASE_NANOS)
+                && !member.record().can(MemberTraits.DISCONNECTED)
+                && table.liveByAddress(member.address()) == null;
+    }
+}
