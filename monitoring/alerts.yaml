@@ -21,6 +21,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is not ready"
           runbook_url: docs/RUNBOOK.md#grapevinenotready
+      # A node that is loading counts as stale here, so this also covers a cluster that does not start.
+      - alert: GrapevineNoFreshNode
+        expr: min by (job, namespace) (sum without (reason) (grapevine_stale)) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "no node of {{ $labels.job }} is fresh; if the majority is lost for good, run 'grapevine recover'"
+          runbook_url: docs/RUNBOOK.md#grapevinenofreshnode
       # The average also finds a node that is fresh now and then. GrapevineNotReady covers one that is loading.
       - alert: GrapevineStale
         expr: sum without (reason) (avg_over_time(grapevine_stale{reason!="loading"}[2m])) > 0.25

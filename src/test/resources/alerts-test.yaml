@@ -74,6 +74,22 @@ tests:
               runbook_url: docs/RUNBOOK.md#grapevinestale
       - { eval_time: 15m, alertname: GrapevineStale }
 
+  - name: the last fresh node turns stale
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_stale{job="g",instance="a",reason="isolated"}', values: "1x20" }
+      - { series: 'grapevine_stale{job="g",instance="a",reason="loading"}', values: "0x20" }
+      - { series: 'grapevine_stale{job="g",instance="b",reason="isolated"}', values: "0x9 1x10" }
+    alert_rule_test:
+      - { eval_time: 9m, alertname: GrapevineNoFreshNode }
+      - eval_time: 13m
+        alertname: GrapevineNoFreshNode
+        exp_alerts:
+          - exp_labels: { job: g, severity: critical }
+            exp_annotations:
+              summary: "no node of g is fresh; if the majority is lost for good, run 'grapevine recover'"
+              runbook_url: docs/RUNBOOK.md#grapevinenofreshnode
+
   - name: Prometheus knows no node at all
     interval: 1m
     alert_rule_test:

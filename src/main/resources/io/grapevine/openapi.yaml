@@ -966,6 +966,20 @@ paths:
         '409': {$ref: '#/components/responses/Conflict'}
         default: {$ref: '#/components/responses/Refused'}
 
+  /v1/cluster/recover:
+    post:
+      operationId: recoverCluster
+      tags: [Admin]
+      summary: Continue without a majority that is lost for good
+      parameters:
+        - $ref: '#/components/parameters/Confirm'
+      responses:
+        '200':
+          description: The report.
+          content: {application/json: {schema: {$ref: '#/components/schemas/ClusterRecovery'}}}
+        '409': {$ref: '#/components/responses/Conflict'}
+        default: {$ref: '#/components/responses/Refused'}
+
   /v1/reload:
     post:
       operationId: reloadConfig
@@ -2072,6 +2086,7 @@ components:
           description: >-
             Why the node may lack acknowledged writes: `isolated` (it reaches no majority), `loading` or `catching-up`.
             Null if it is fresh.
+        whenStale: {type: string, description: 'What a stale node does with its answers: `mark` or `refuse`.'}
         syncWrites:
           type: boolean
           description: Whether writes wait for the peers. False if the config says so, or the region is too large.
@@ -2108,6 +2123,7 @@ components:
       required: [majority, retainedBytes, names]
       properties:
         majority: {type: boolean, description: Whether the members that this node reaches are a majority.}
+        outage: {type: [string, 'null'], description: 'Whom a node without a majority waits for, and what to do.'}
         retainedBytes:
           type: integer
           format: int64
@@ -2230,6 +2246,15 @@ components:
         forgottenBy: {type: array, items: {type: string}}
         unreached: {type: array, items: {type: string}}
         note: {type: [string, 'null']}
+    ClusterRecovery:
+      type: object
+      required: [needed, recovered, survivors, lost, risks]
+      properties:
+        needed: {type: boolean, description: False if the seats and the voters have a majority.}
+        recovered: {type: boolean}
+        survivors: {type: array, items: {type: string}}
+        lost: {type: array, items: {type: string}, description: The nodes that are given up.}
+        risks: {type: array, items: {type: string}, description: What may be lost.}
     Reload:
       type: object
       required: [applied, nodes, unreached]

@@ -6,6 +6,7 @@ import io.grapevine.cache.WriteAdmission;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.CacheEvictionPolicy;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.config.WhenStale;
 import io.grapevine.disk.SnapshotCounters;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.net.tls.ServerTls;
@@ -77,7 +78,10 @@ final class NodeChecks implements LocalNode {
     void start() {
         timer = vertx.setPeriodic(TimeUnit.MINUTES.toMillis(1), minute -> onMinute());
         StalenessLog log = new StalenessLog(this::whyNotSynchronous, driver::report);
-        stalenessTimer = vertx.setPeriodic(1_000, second -> log.onSecond(cluster.reportedStaleness()));
+        stalenessTimer = vertx.setPeriodic(1_000, second -> {
+            log.onSecond(cluster.reportedStaleness());
+            log.onOutage(this::outage);
+        });
         PrefixWarnings.of(config).forEach(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "literal-prefix", warning)));
         StartupWarnings.unusedEvictionPolicy(config).ifPresent(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "unused-policy", warning)));
         if (unclaimed != null) {
@@ -136,6 +140,17 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.NOT_READY, "The node is not ready: " + readiness.reason() + ".",
                     "Wait if it has just started. Otherwise see GrapevineNotReady in the runbook."));
         }
+        String outage = cluster.outage();
+        if (outage != null) {
+            findings.add(finding(Check.NO_MAJORITY, "The node " + describeStaleAnswers(), outage));
+        }
+        // A pod's seed lists only the pods that ran at the last lookup.
+        if (config.gossip().port() != 0 && !deployment.isPod() && cluster.otherMembers() > 0
+                && driver.<Boolean>call((node, now) -> node.membership().seedsAreOnlySelf())) {
+            findings.add(finding(Check.SINGLE_SEED,
+                    "The node has no other node as a seed. If it restarts empty while it is cut off, it founds a second cluster.",
+                    "List three nodes in gossip.seeds on all nodes."));
+        }
         String asyncReason = whyNotSynchronous();
         if (asyncReason != null) {
             findings.add(finding(Check.WRITES_ASYNC, "Writes do not wait for the peers: " + asyncReason + ".",
@@ -152,6 +167,16 @@ final class NodeChecks implements LocalNode {
             // This reads the directory, so it would hang with the disk.
             unclaimed.finding().ifPresent(findings::add);
         }
+    }
+
+    private @Nullable String outage() {
+        String outage = cluster.outage();
+        return outage == null ? null : "this node " + describeStaleAnswers() + " " + outage;
+    }
+
+    private String describeStaleAnswers() {
+        return "has no majority, so it "
+                + (config.http().whenStale() == WhenStale.REFUSE ? "refuses HTTP requests for merged keys." : "marks its answers as stale.");
     }
 
     /** Null also if the config does not ask for synchronous writes. */

@@ -24,6 +24,7 @@ final class StalenessLog {
     private long quietUntilSeconds;
     private boolean wasFresh;
     private boolean hasLoggedStale;
+    private boolean hasLoggedOutage;
     private boolean hasLoggedAsync;
 
     StalenessLog(Supplier<@Nullable String> whyNotSynchronous, Consumer<NodeEvent> log) {
@@ -43,6 +44,15 @@ final class StalenessLog {
         }
     }
 
+    /** A node is stale some seconds before it knows which members are dead, so that gets a line of its own. */
+    void onOutage(Supplier<@Nullable String> outage) {
+        String text = hasLoggedStale && !hasLoggedOutage ? outage.get() : null;
+        if (text != null) {
+            hasLoggedOutage = true;
+            log.accept(new NodeEvent(NodeEvent.Level.WARN, "no-majority", text));
+        }
+    }
+
     private void onStale(Staleness staleness) {
         staleSeconds++;
         boolean lasts = staleSeconds >= (wasFresh ? MIN_STALE_SECONDS : START_SECONDS);
@@ -59,6 +69,7 @@ final class StalenessLog {
                     NodeEvent.Level.INFO, "node-fresh", "this node was stale for " + staleSeconds + " s"));
         }
         hasLoggedStale = false;
+        hasLoggedOutage = false;
         staleSeconds = 0;
         wasFresh = true;
     }

@@ -26,6 +26,9 @@ public record RosterReport(
         boolean forgetsByItself,
         long retainedBytes) {
 
+    /** The most names that a sentence lists. */
+    private static final int MAX_NAMED = 8;
+
     /** The caller holds the node's lock. */
     public static RosterReport of(Node node) {
         return new RosterReport(
@@ -80,9 +83,23 @@ public record RosterReport(
 
     /** What an operator has to run if a member is gone for good. Null if the cluster needs no help with it. */
     public @Nullable String command(Row row) {
-        return isConnected && !isLiving(row) && needsOperator(row)
-                ? "grapevine forget " + (needsForce() ? "--force " : "") + row.name()
-                : null;
+        if (!isConnected || isLiving(row) || !needsOperator(row)) {
+            return null;
+        }
+        return hasMajority ? "grapevine forget " + row.name() : "grapevine recover";
+    }
+
+    /** Whom a node without a majority waits for, and what to do, in sentences. Null if it waits for nobody. */
+    public @Nullable String outage() {
+        List<String> names = rows.stream().filter(row -> !hasMajority && command(row) != null).map(Row::name).toList();
+        if (names.isEmpty()) {
+            return null;
+        }
+        int more = names.size() - MAX_NAMED;
+        return "This node waits for " + String.join(", ", more > 0 ? names.subList(0, MAX_NAMED) : names)
+                + (more > 0 ? " and " + more + " more" : "")
+                + ". Start what is down, or repair the network. If the majority is lost for good, keep this node running"
+                + " and run 'grapevine recover' on it (in a pod, with kubectl exec).";
     }
 
     /** The seats that {@code grapevine recover} gives up: none with a majority, and otherwise all unreachable ones. */

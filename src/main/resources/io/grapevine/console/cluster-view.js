@@ -18,7 +18,6 @@ const RATE_STEP_MILLIS = 250;
 const LOAD_MILLIS = 5000;
 const NODE_COLUMNS = ['Name', 'State', 'Memory', 'Java heap', 'Version', 'Round trip', 'Address', 'Labels'];
 const SOURCE_COLUMNS = ['Keys', 'Upstream', 'State', 'Hit rate', 'Cached values'];
-const STALE = 'This node is catching up, and marks its answers as stale.';
 /** Who has more than that uses the cluster for something, and did not come to try it. */
 const MOST_TRIAL_ENTRIES = 20;
 
@@ -76,7 +75,7 @@ export function open(root, {access, members, feed, load}) {
     form?.update();
     figures.update(self, load);
     setText(title, members.problem ? `${self.name} does not answer` : headline(nodes, self, members.strong));
-    setText(lede, !members.problem ? summary(nodes, self, members.strong, rate())
+    setText(lede, !members.problem ? summary(nodes, self, members.strong, members.roster, rate())
         : members.problem.status === 0 ? 'This page continues when the node is back. Every other node has a console, too.' : members.problem.message);
     setText(connection, self.connected ? 'Disconnect this node' : 'Reconnect this node');
     connection.hidden = members.problem !== null || self.connected && nodes.filter(isLiving).length < 2;
@@ -143,7 +142,9 @@ function sideOf(form, happenings, isTrial) {
       : [happenings.element, h('details', null, h('summary', null, 'Write a test entry'), form.element)];
 }
 
-function summary(nodes, self, strong, changesPerSecond) {
+function summary(nodes, self, strong, roster, changesPerSecond) {
+  const whenStale = self.whenStale === 'refuse' ? 'refuses requests for merged keys' : 'marks its answers as stale';
+  const catchingUp = `This node is catching up, and ${whenStale}.`;
   const there = nodes.filter(node => node.state !== 'left');
   const isEverywhere = there.length > 1 && there.every(isInStep);
   const size = self.entries === 0 ? 'There are no entries yet.'
@@ -153,14 +154,14 @@ function summary(nodes, self, strong, changesPerSecond) {
   }
   if (self.stale === 'isolated') {
     return 'Either the other nodes are down, or this one is isolated: look at the console of another node. '
-        + `This node keeps serving merged keys, and marks its answers as stale.${
+        + `This node ${whenStale}.${roster?.outage ? ` ${roster.outage}` : ''}${
           strong?.state === 'no-leader' && strong.problem ? ` ${sentence(strong.problem)}` : ''}`;
   }
   if (strong?.conflict || strong?.state === 'no-leader' && strong.problem) {
-    return `${sentence(strong.problem)} ${self.stale ? STALE : 'Merged keys are not affected.'}`;
+    return `${sentence(strong.problem)} ${self.stale ? catchingUp : 'Merged keys are not affected.'}`;
   }
   if (self.stale) {
-    return `${size} ${STALE}`;
+    return `${size} ${catchingUp}`;
   }
   if (strong && strong.state !== 'healthy') {
     return `${strong.summary}. ${size}`;

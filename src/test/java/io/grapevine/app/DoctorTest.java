@@ -55,6 +55,14 @@ final class DoctorTest {
     }
 
     @Test
+    void findsASingleSeed(@TempDir Path directory) {
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, config -> {})) {
+            cluster.edit(1, config -> config.seeds(List.of()));
+            expect(cluster.startAll(), "single-seed (node-1): ", "found 1 problem.");
+        }
+    }
+
+    @Test
     void findsOpenPortsAndAMissingGossipSecret(@TempDir Path directory) {
         try (OperatedCluster cluster = new OperatedCluster(directory, 1, config -> {
             config.redis().put("host", "0.0.0.0");
@@ -85,7 +93,7 @@ final class DoctorTest {
             // Limits that differ only a little count as equal.
             cluster.edit(2, config -> config.maxBytes(65 << 20).gossip().remove("fanout"));
             cluster.run(2, "reload");
-            expectHealth(cluster, "2 nodes");
+            expect(cluster, "fragile-majority (node-1, node-2): ", "found 1 problem.");
         }
     }
 
@@ -117,7 +125,8 @@ final class DoctorTest {
                 first.rpush("jobs:mail", "a", "b");
                 first.lpop("jobs:mail");
                 second.lpop("jobs:mail");
-                assertThat(cluster.run(1, "doctor")).startsWith("8 contended-keys: ").contains("Add \"jobs:\" to strong.keys", "found 1 problem.");
+                assertThat(cluster.run(1, "doctor", "--ignore", "fragile-majority"))
+                        .startsWith("8 contended-keys: ").contains("Add \"jobs:\" to strong.keys", "found 1 problem.");
             });
         }
     }

@@ -120,8 +120,9 @@ final class ForgetTest {
             cluster.awaitState(3, MemberState.DEAD);
             soon().until(() -> cluster.http(1).metric("grapevine_strong_leader_known") == 0);
 
-            assertThat(cluster.run(1, "forget", "node-3", "--force")).startsWith("4 ").contains("no leader", "grapevine voters recover");
-            assertThat(cluster.run(1, "doctor")).startsWith("8 no-leader (node-1): Strong keys have no leader: ");
+            assertThat(cluster.run(1, "forget", "node-3", "--force")).startsWith("4 ").contains("no leader", "grapevine recover");
+            assertThat(cluster.run(1, "doctor")).startsWith("8 no-majority (node-1): ")
+                    .contains("no-leader (node-1): Strong keys have no leader: ");
         }
     }
 

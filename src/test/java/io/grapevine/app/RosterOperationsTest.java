@@ -58,7 +58,7 @@ final class RosterOperationsTest {
     @Test
     void theConfigSaysWhetherPeersAreExpected() {
         assertThat(settings(NodeConfig.builder("a").initialNodes(1).voters("a")))
-                .isEqualTo(RosterSettings.DEFAULT);
+                .isEqualTo(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), false, true));
         assertThat(settings(NodeConfig.builder("a").voters("a", "b", "c")).expectsPeers())
                 .isTrue();
         assertThat(settings(NodeConfig.builder("a").initialNodes(3).set("gossip.bootstrapExpect", 1))
@@ -101,11 +101,11 @@ final class RosterOperationsTest {
                     "cluster",
                     "node-1, node-2 (unreachable), node-3 (unreachable). This node has no majority.",
                     "Absent: node-2, node-3.",
-                    "'grapevine forget --force node-3'");
-            expect(cluster, "doctor", "member-down (node-2, node-3)", "'grapevine forget --force node-3'");
+                    "'grapevine recover'");
+            expect(cluster, "doctor", "member-down (node-2, node-3)", "'grapevine recover'");
             assertThat(cluster.run(1, "forget", "node-3")).startsWith("4 ").contains("only 1 of 3 members");
             assertThat(cluster.run(1, "forget", "--force", "node-3")).startsWith("0 ");
-            expect(cluster, "cluster", "'grapevine forget node-2'");
+            expect(cluster, "cluster", "waits for node-2.");
             assertThat(cluster.run(1, "forget", "node-2")).startsWith("0 ");
             soon().until(() -> writeToMajority(cluster) < 300);
         }

@@ -27,10 +27,10 @@ final class VoterRemovalTest {
 
             cluster.stop(3);
             cluster.stop(2);
-            soon().untilAsserted(() -> assertThat(cluster.run(1, "cluster")).contains("missing: node-2, node-3", "grapevine voters recover"));
+            soon().untilAsserted(() -> assertThat(cluster.run(1, "cluster")).contains("missing: node-2, node-3", "grapevine recover"));
             assertThat(cluster.run(1, "doctor")).contains("missing: node-2, node-3.\n  Start them")
-                    .containsOnlyOnce("grapevine voters recover");
-            assertThat(new String(cluster.http(1).must("POST", "/v1/locks/report", new byte[0]).body(), UTF_8)).contains("grapevine voters recover", "loses");
+                    .containsOnlyOnce("grapevine recover");
+            assertThat(new String(cluster.http(1).must("POST", "/v1/locks/report", new byte[0]).body(), UTF_8)).contains("grapevine recover", "loses");
             NodeClient.Answer pending = cluster.http(1).must("POST", "/v1/voters/remove?name=node-2&name=node-3&waitSeconds=1", new byte[0]);
             assertThat(pending.statusCode()).isEqualTo(503);
             assertThat(new String(pending.body(), UTF_8)).contains("not complete", "missing: node-2, node-3").doesNotContain("earlier release");

@@ -155,6 +155,7 @@ class AccessTest {
             case VOTERS_CHOOSE -> List.of(of("POST", "/v1/voters/choose", ADMIN));
             case VOTERS_REMOVE -> List.of(of("POST", "/v1/voters/remove?name=gone", ADMIN));
             case VOTERS_ABANDONED -> List.of(of("GET", "/v1/voters/abandoned", ADMIN));
+            case CLUSTER_RECOVER -> List.of(of("POST", "/v1/cluster/recover", ADMIN));
             case CLUSTER_FORGET -> List.of(of("POST", "/v1/cluster/forget?name=gone", ADMIN));
             case RELOAD -> List.of(of("POST", "/v1/reload", ADMIN));
             case RESTORE -> List.of(of("POST", "/v1/restore", ADMIN));

@@ -195,6 +195,7 @@ class OpenApiTest {
             "200 POST /v1/voters/remove?name=nobody",
             "409 POST /v1/voters/recover",
             "409 POST /v1/voters/choose",
+            "200 POST /v1/cluster/recover",
             "404 POST /v1/cluster/forget?name=nobody",
             "400 POST /v1/refresh/k",
             "400 POST /v1/restore x");

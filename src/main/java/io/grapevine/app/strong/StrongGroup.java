@@ -6,6 +6,7 @@ import io.grapevine.driver.NodeDriver;
 import io.grapevine.ops.admin.Check;
 import io.grapevine.ops.admin.Finding;
 import io.grapevine.ops.admin.RaftGroup;
+import io.grapevine.strong.Recovery;
 import io.grapevine.strong.StrongHealth;
 import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
@@ -31,6 +32,15 @@ record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong, 
     @Override
     public boolean lacksLeader() {
         return strong.view() != null && !strong.hasLeader();
+    }
+
+    @Override
+    public Generation forceGeneration(boolean isConfirmed) {
+        Recovery recovery = service.recover(isConfirmed);
+        return new Generation(
+                !recovery.isRefused(),
+                recovery.missing(),
+                recovery.isRefused() ? recovery.refusal() + "." : recovery.risk());
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shows a node's cluster and readiness, and connects or disconnects the node. Safe for use by any thread.
@@ -74,6 +75,17 @@ public final class Cluster {
 
     public RosterReport roster() {
         return driver.call((node, now) -> RosterReport.of(node));
+    }
+
+    /** As {@link RosterReport#outage}. Takes the lock only on an isolated node. */
+    public @Nullable String outage() {
+        return reportedStaleness() == Staleness.ISOLATED ? roster().outage() : null;
+    }
+
+    /** Adds the {@link #outage} to the reason for a refusal, if there is one. */
+    public String withOutage(String reason) {
+        String outage = outage();
+        return outage == null ? reason : reason + ". " + outage;
     }
 
     /** How long a message to each other member and its answer take. Members that were not yet measured are missing. */

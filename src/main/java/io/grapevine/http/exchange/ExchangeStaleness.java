@@ -211,8 +211,8 @@ public final class ExchangeStaleness {
     /** Answers 503 and ends the connection, so that a load balancer picks a node again. */
     public void refuse(String reason) {
         exchange.endConnection();
-        exchange.header(HttpHeaders.RETRY_AFTER, "1")
-                .refuseWithReason(503, reason + "; nothing was changed (http.whenStale is refuse); ask another node");
+        String detail = reason + "; nothing was changed (http.whenStale is refuse); ask another node";
+        exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, cluster.withOutage(detail));
     }
 
     // ---- the response

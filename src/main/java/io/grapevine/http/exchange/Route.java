@@ -78,6 +78,7 @@ public enum Route {
     CLUSTER_CONNECT(Part.CORE, "/v1/cluster/connect", Need.ADMIN, post(NAME)),
     CLUSTER_DISCONNECT(Part.CORE, "/v1/cluster/disconnect", Need.ADMIN, post(NAME)),
     CLUSTER_FORGET(Part.CORE, "/v1/cluster/forget", Need.ADMIN, post(NAME, FORCE)),
+    CLUSTER_RECOVER(Part.CORE, "/v1/cluster/recover", Need.ADMIN, post(CONFIRM)),
     RELOAD(Part.CORE, "/v1/reload", Need.ADMIN, post(ALL, DRY_RUN, NAME)),
     BACKUP(Part.CORE, "/v1/backup", Need.EVERYTHING, get(STALE).without(HEAD)),
     RESTORE(Part.RESTORE, "/v1/restore", Need.ADMIN, post(OVERWRITE, DRY_RUN).with(BODY)),

@@ -42,6 +42,7 @@ public final class AdminRoutes {
         routes.mount(Route.CLUSTER_DISCONNECT, onNamedNode(this::disconnectByOperator));
         OperatorApi operator = new OperatorApi(loop);
         routes.mount(Route.CLUSTER_FORGET, operator::forget);
+        routes.mount(Route.CLUSTER_RECOVER, operator::recover);
         routes.mount(Route.RELOAD, onNamedNode(operator::reload));
         routes.mount(Route.BACKUP, operator::backUp);
         routes.mount(Route.DOCTOR, operator::examine);
@@ -79,8 +80,8 @@ public final class AdminRoutes {
 
     private void viewCluster(HttpExchange exchange) {
         byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(),
-                cluster.reportedStaleness(), loop.cache().router().gate().syncsWrites(), cluster.roster(),
-                cluster.slowMembers(), routes.clusterFields());
+                cluster.reportedStaleness(), loop.cache().router().gate().syncsWrites(),
+                loop.settings().refusesWhenStale(), cluster.roster(), cluster.slowMembers(), routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 
@@ -111,7 +112,7 @@ public final class AdminRoutes {
                     "{\"status\":\"ready\",\"reason\":\"" + escaped(readiness.reason()) + "\"}");
         } else {
             cluster.onProbeFailed();
-            exchange.refuse(503, readiness.ready() && failure != null ? failure : readiness.reason());
+            exchange.refuse(503, cluster.withOutage(readiness.ready() && failure != null ? failure : readiness.reason()));
         }
     }
 

@@ -35,11 +35,11 @@ final class ClusterJson {
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Staleness staleness, boolean syncsWrites, RosterReport roster, List<String> slowNames,
-            Collection<JsonText.Content> fieldsOfParts) {
+            Staleness staleness, boolean syncsWrites, boolean refusesWhenStale, RosterReport roster,
+            List<String> slowNames, Collection<JsonText.Content> fieldsOfParts) {
         return JsonText.write(1_024, json -> {
             json.writeStartObject();
-            writeSelf(json, view, staleness, syncsWrites);
+            writeSelf(json, view, staleness, syncsWrites, refusesWhenStale);
             Map<Origin, ReplicationLag> lags = new HashMap<>();
             view.queues().forEach(queue -> lags.put(queue.peer(), queue.lag()));
             json.writeArrayFieldStart("members");
@@ -75,8 +75,8 @@ final class ClusterJson {
         });
     }
 
-    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness, boolean syncsWrites)
-            throws IOException {
+    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness, boolean syncsWrites,
+            boolean refusesWhenStale) throws IOException {
         json.writeObjectFieldStart("self");
         json.writeStringField("name", view.self().name());
         json.writeStringField("origin", view.self().origin().toString());
@@ -86,6 +86,7 @@ final class ClusterJson {
         json.writeStringField("version", VERSION);
         json.writeStringField("readiness", view.readiness().reason());
         json.writeStringField("stale", staleness.code());
+        json.writeStringField("whenStale", refusesWhenStale ? "refuse" : "mark");
         json.writeBooleanField("syncWrites", syncsWrites && view.whyNotSynchronous() == null);
         json.writeNumberField("entries", view.entries());
         json.writeNumberField("bytes", view.liveBytes());

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Answers the routes of {@code grapevine reload}, {@code backup}, {@code forget} and {@code doctor}. For one event loop. */
+/** Answers the routes of {@code grapevine reload}, {@code backup}, {@code forget}, {@code recover} and {@code doctor}. For one event loop. */
 final class OperatorApi {
 
     private final HttpLoop loop;
@@ -57,6 +57,11 @@ final class OperatorApi {
         }
         boolean isForced = query.isTrue("force");
         run(exchange, administration -> administration.forget(names.get(0), isForced), result -> answer(exchange, result.toJson()));
+    }
+
+    void recover(HttpExchange exchange) throws BadRequestException {
+        boolean isConfirmed = exchange.query().isTrue("confirm");
+        run(exchange, administration -> administration.recover(isConfirmed), result -> answer(exchange, result.toJson()));
     }
 
     void examine(HttpExchange exchange) throws BadRequestException {

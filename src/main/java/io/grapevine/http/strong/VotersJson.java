@@ -13,7 +13,7 @@ final class VotersJson {
     private static final String RISK_OF_CHOICE = "Histories are never merged. The nodes of each history that is not kept set their strong keys aside, and log where."
             + " Clients no longer see those writes, even acknowledged ones, so an id may be issued twice and a held lock may be granted again.";
     private static final String RISK_WITHOUT_QUORUM = " The kept history has no quorum, so strong keys stay unavailable until its voters return or you run"
-            + " 'grapevine voters recover'.";
+            + " 'grapevine recover'.";
 
     private VotersJson() {}
 

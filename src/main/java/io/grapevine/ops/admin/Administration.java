@@ -19,6 +19,7 @@ public final class Administration {
     private final ClusterReload reload;
     private final Backups backups;
     private final MemberRemoval removal;
+    private final ClusterRecovery recovery;
     private final Doctor doctor;
 
     /** Also answers the requests that other nodes pass on. */
@@ -28,6 +29,7 @@ public final class Administration {
         this.reload = new ClusterReload(driver, calls, local);
         this.backups = new Backups(driver, strong, section, new FreshnessCheck(driver, calls), cluster);
         this.removal = new MemberRemoval(vertx, driver, calls, strong, local);
+        this.recovery = new ClusterRecovery(vertx, driver, calls, strong);
         this.doctor = new Doctor(driver, calls, strong, local);
         peers.onLinks(calls::answerOn);
     }
@@ -55,6 +57,11 @@ public final class Administration {
      */
     public Future<ForgetResult> forget(String name, boolean isForced) {
         return removal.forget(name, isForced);
+    }
+
+    /** Says what it costs to continue without a lost majority, and does so if that is confirmed. */
+    public Future<RecoveryResult> recover(boolean isConfirmed) {
+        return recovery.recover(isConfirmed);
     }
 
     public Future<Diagnosis> examine() {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 public enum Check {
     HISTORIES_CONFLICT,
     UDP_BLOCKED,
+    NO_MAJORITY,
     NO_LEADER,
     MEMBER_DOWN,
     NO_ANSWER,
@@ -20,6 +21,8 @@ public enum Check {
     SNAPSHOT_OVERDUE,
     LOG_FAILS,
     SHARED_MACHINE,
+    FRAGILE_MAJORITY,
+    SINGLE_SEED,
     WRITES_ASYNC,
     UNCLAIMED_FILES,
     CERTIFICATE_INVALID,

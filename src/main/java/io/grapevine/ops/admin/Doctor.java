@@ -66,6 +66,7 @@ final class Doctor {
         strong.examine(findings);
         MachineCheck.examine(nodesByValue(reports, report -> report.machine().isEmpty() ? null : report.machine()),
                 driver.call((node, now) -> node.roster().members().size()), strong.voters(), findings);
+        LayoutCheck.examine(roster.rows(), findings);
         checkVersions(reports, replies.outdated(), findings);
         checkSettings(reports, findings);
         checkClocks(replies.replies(), findings);
@@ -121,6 +122,9 @@ final class Doctor {
     }
 
     private String howToRemove(List<String> names, RosterReport roster) {
+        if (!roster.hasMajority()) {
+            return "run 'grapevine recover'";
+        }
         List<String> steps = new ArrayList<>();
         for (String name : names) {
             Row row = roster.row(name);

@@ -8,6 +8,14 @@ public interface RaftGroup {
 
     RaftGroup NONE = new RaftGroup() {};
 
+    /**
+     * A new generation of the Raft log, as an operator can force it.
+     *
+     * @param missing the voters that it gives up
+     * @param text what may be lost if it is possible, and otherwise why it is not
+     */
+    record Generation(boolean isPossible, List<String> missing, String text) {}
+
     /** The names of the voters; null while the cluster has no Raft log. */
     default @Nullable List<String> voters() {
         return null;
@@ -16,6 +24,11 @@ public interface RaftGroup {
     /** Whether there is a Raft log, but no leader. */
     default boolean lacksLeader() {
         return false;
+    }
+
+    /** Describes a new generation without the missing voters, and begins it if that is confirmed and possible. */
+    default Generation forceGeneration(boolean isConfirmed) {
+        return new Generation(false, List.of(), "this cluster has no strong keys.");
     }
 
     /** Asks the leader to take a vote away. */

@@ -13,6 +13,7 @@ public final class RosterJson {
     public static JsonObject of(RosterReport roster) {
         return new JsonObject()
                 .put("majority", roster.hasMajority())
+                .put("outage", roster.outage())
                 .put("retainedBytes", roster.retainedBytes())
                 .put("names", JsonLists.of(roster.rows(), row -> of(roster, row)));
     }

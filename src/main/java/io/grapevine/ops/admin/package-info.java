@@ -1,6 +1,6 @@
 /**
- * What an operator does to a running cluster: reload the configs, take and restore a backup, forget a member, and look for problems
- * (docs/RUNBOOK.md, docs/CONFIGURATION.md, docs/BACKUP.md). Begin with {@link io.grapevine.ops.admin.Administration}, or with
+ * What an operator does to a running cluster: reload the configs, take and restore a backup, forget a member, recover from a lost majority,
+ * and look for problems (docs/RUNBOOK.md, docs/CONFIGURATION.md, docs/BACKUP.md). Begin with {@link io.grapevine.ops.admin.Administration}, or with
  * {@link io.grapevine.ops.admin.redis.BatchRestore} for a restore.
  *
  * <p>The node that the operator calls coordinates: {@code MemberCalls} sends one request to every living member and collects the replies. An operation that

@@ -36,7 +36,7 @@ public final class Admission {
         isGranted = !lacksVoters && hasMetMembers(own, voters);
         problem = lacksVoters && !own.details().isEstablished()
                 ? "the new group waits for more voters to join. Start them if they are not running."
-                        + " Only if they are lost for good, run 'grapevine voters recover' to continue without them"
+                        + " Only if they are lost for good, run 'grapevine recover' to continue without them"
                 : "";
     }
 

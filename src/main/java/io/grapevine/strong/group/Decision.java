@@ -23,7 +23,7 @@ public sealed interface Decision {
         public String obstacle() {
             return "these voters are missing: " + String.join(", ", names)
                     + ". Start them if they are not running. Only if they are lost for good, run"
-                    + " 'grapevine voters recover' to continue without them,"
+                    + " 'grapevine recover' to continue without them,"
                     + " which loses the writes that only they have";
         }
     }
@@ -44,7 +44,7 @@ public sealed interface Decision {
         public String obstacle() {
             return "these nodes have lost their logs: " + String.join(", ", names)
                     + ". Restart them with their disks. Only if those are lost for good, run"
-                    + " 'grapevine voters recover' to continue with what is left,"
+                    + " 'grapevine recover' to continue with what is left,"
                     + " which loses the writes that only they had";
         }
     }

@@ -23,12 +23,18 @@ final class ClusterCommand extends NodeCommand {
     private void printCluster(Json cluster) {
         Json self = cluster.get("self");
         long entries = self.whole("entries");
+        boolean isIsolated = self.text("stale").equals("isolated");
+        boolean refuses = isIsolated && self.text("whenStale").equals("refuse");
         out().line(self.text("name") + " has " + entries + (entries == 1 ? " entry, " : " entries, ") + Units.bytes(self.number("bytes")) + " of "
                 + Units.bytes(self.number("maxBytes")) + (self.isTrue("connected") ? "" : ", and is disconnected")
                 + (self.isTrue("ready") ? "" : "; it is not ready: " + self.text("readiness")));
+        if (isIsolated) {
+            out().line("It is stale, and " + (refuses ? "refuses HTTP requests for merged keys." : "marks its answers."));
+        }
         Table table = new Table("NODE", "STATE", "READY", "BEHIND", "ROUND TRIP", "HTTP", "GOSSIP", "LABELS");
         for (Json member : current(cluster.get("members").items())) {
-            table.row(member.text("name"), member.text("state"), isRunning(member) && member.isTrue("ready") ? "yes" : "no", behind(member, self), roundTrip(member),
+            boolean isReady = isRunning(member) && member.isTrue("ready") && !(refuses && member.text("origin").equals(self.text("origin")));
+            table.row(member.text("name"), member.text("state"), isReady ? "yes" : "no", behind(member, self), roundTrip(member),
                     member.text("http"), member.text("gossip"), String.join(" ", member.texts("labels")));
         }
         print(table);

@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class NodeCommands {
 
     private static final List<String> NAMES = List.of("get", "put", "patch", "rm", "ls", "touch", "incr", "watch", "lock", "explain", "history", "verify", "cluster",
-            "doctor", "reload", "backup", "restore", "forget", "voters", "contributions", "top", "usage", "hotkeys", "clients", "latency", "slowlog", "monitor",
-            "redis", "import", "export", "trial");
+            "doctor", "reload", "backup", "restore", "forget", "recover", "voters", "contributions", "top", "usage", "hotkeys", "clients", "latency", "slowlog",
+            "monitor", "redis", "import", "export", "trial");
 
     private NodeCommands() {}
 
@@ -98,6 +98,7 @@ public final class NodeCommands {
             case "backup" -> new BackupCommand(context);
             case "restore" -> new RestoreCommand(context);
             case "forget" -> new ForgetCommand(context);
+            case "recover" -> new RecoverCommand(context);
             case "voters" -> new VotersCommand(context);
             case "contributions" -> new ContributionsCommand(context);
             case "top" -> new TopCommand(context);

@@ -30,6 +30,9 @@ final class RosterLines {
 
     /** The commands for members that the cluster does not remove by itself. */
     static List<String> advice(Json roster) {
+        if (!roster.get("outage").isNull()) {
+            return List.of(TerminalText.line(roster.text("outage")));
+        }
         return roster.get("names").items().stream()
                 .filter(row -> !row.get("command").isNull())
                 .limit(MAX_NAMED)

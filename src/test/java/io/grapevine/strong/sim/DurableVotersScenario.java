@@ -31,7 +31,7 @@ final class DurableVotersScenario {
     void theLastRunningVoterWaitsAndSaysForWhat() {
         withDisks(3, run -> {
             stop(run, 3, 2);
-            assertThat(call(run, 1, "INCR s:id")).contains("TRYAGAIN", "missing: n2, n3", "grapevine voters recover", "loses");
+            assertThat(call(run, 1, "INCR s:id")).contains("TRYAGAIN", "missing: n2, n3", "grapevine recover", "loses");
             replaceDisk(run, 1);
             run.settle(run.workload);
             assertThat(call(run, 1, "INCR s:id")).endsWith("2");
@@ -72,7 +72,7 @@ final class DurableVotersScenario {
             replaceDisk(run, 1);
             replaceDisk(run, 2);
             run.simulator.run(20 * SECOND);
-            assertThat(call(run, 1, "GET s:id")).contains("TRYAGAIN", "lost their logs: n1, n2", "grapevine voters recover");
+            assertThat(call(run, 1, "GET s:id")).contains("TRYAGAIN", "lost their logs: n1, n2", "grapevine recover");
             assertThat(node(run, 1).strong().recover(true).founder()).isEqualTo("n3");
             awaitVoters(run, "n1", "n2", "n3");
             assertThat(call(run, 1, "INCR s:id")).endsWith("2");

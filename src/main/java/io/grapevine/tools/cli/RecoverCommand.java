@@ -1,0 +1,55 @@
+package io.grapevine.tools.cli;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "recover",
+        headerHeading = "Example: grapevine recover --confirm%n%n",
+        description = {
+            "Continues without a majority that is lost for good.",
+            "It brings back merged keys, strong keys and locks, with all that the surviving nodes have."
+                    + " Without --confirm, it only says what may be lost. With a majority, it changes nothing."
+        })
+final class RecoverCommand extends NodeCommand {
+
+    /** The node calls all members twice, for up to 10 s each time, and then waits up to 30 s until it serves. */
+    private static final int WAIT_MILLIS = 55_000;
+
+    @Option(names = "--confirm", description = "gives up the missing nodes")
+    private boolean isConfirmed;
+
+    RecoverCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    int run(ClusterClient client) {
+        NodeRequest request = new NodeRequest("POST", "/v1/cluster/recover")
+                .query("confirm", isConfirmed)
+                .waits(WAIT_MILLIS);
+        return report(client.document(request), this::printResult);
+    }
+
+    private void printResult(Json result) {
+        if (!result.isTrue("needed")) {
+            out().line("The cluster has a majority, so nothing was changed.");
+            return;
+        }
+        out().line("Surviving: " + list(result, "survivors"));
+        out().line((result.isTrue("recovered") ? "Given up: " : "To be given up: ") + list(result, "lost"));
+        result.texts("risks").forEach(risk -> out().line(TerminalText.line(risk)));
+        if (result.isTrue("recovered")) {
+            out().line("The cluster serves again. Add nodes until there are three, and update gossip.seeds if it"
+                    + " names the lost ones.");
+        } else {
+            out().line("Nothing was changed. Start the missing nodes if you can. If not, make sure that they are off,"
+                    + " and run 'grapevine recover --confirm'.");
+        }
+    }
+
+    private static String list(Json result, String field) {
+        String names = String.join(", ", result.texts(field));
+        return names.isEmpty() ? "none" : TerminalText.line(names);
+    }
+}
