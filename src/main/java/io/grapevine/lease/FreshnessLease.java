@@ -293,7 +293,8 @@ public final class FreshnessLease implements WritePermit {
         isRequestDue = false;
         List<String> near = group.seats().names();
         send(near, request);
-        if (grants.regionUntilNanos() - now.nanos() < Grants.REGION_CONTACT_NANOS * 2 / 3) {
+        boolean isSkipping = request.noticeMillis() != Request.NO_NOTICE || !grants.isShorterListPermitted();
+        if (isSkipping || grants.regionUntilNanos() - now.nanos() < Grants.REGION_CONTACT_NANOS * 2 / 3) {
             List<String> far = group.allSeats().names().stream()
                     .filter(name -> !near.contains(name))
                     .toList();

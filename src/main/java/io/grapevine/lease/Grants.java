@@ -17,6 +17,8 @@ final class Grants {
 
     /** For how long a reply shows that this region is in contact with its sender. */
     static final long REGION_CONTACT_NANOS = 2_500_000_000L;
+    /** A write skips a peer after 900 ms, so a contact that is at most this old is later than the write's start. */
+    private static final long SKIP_CONTACT_NANOS = 500_000_000L;
     /** The holder gives up this part of each lease, in case its clock is slower than the grantor's. */
     private static final int DRIFT_DIVISOR = 50;
 
@@ -48,6 +50,8 @@ final class Grants {
     private final Map<String, Grant> byName = new LinkedHashMap<>();
     /** The first request since a run was dropped from the list. Earlier permits do not exclude that run. */
     private long firstValidNumber;
+
+    private long shortenedNanos;
 
     private boolean isShorterListPermitted = true;
     private long answeredNanos;
@@ -110,6 +114,7 @@ final class Grants {
     /** A run that may hold a lease is no longer listed, from this request on. */
     void onListShortened(Now now, long requestNumber) {
         firstValidNumber = requestNumber;
+        shortenedNanos = now.nanos();
         isShorterListPermitted = false;
         permitUntilNanos = now.nanos();
     }
@@ -156,6 +161,10 @@ final class Grants {
         return permitUntilNanos;
     }
 
+    boolean isShorterListPermitted() {
+        return isShorterListPermitted;
+    }
+
     /** How long the last reply of a seat took; {@code Long.MAX_VALUE} if there was none. */
     long roundTripNanos(String name) {
         Grant grant = byName.get(name);
@@ -182,7 +191,14 @@ final class Grants {
     private boolean isPermitted(Now now, Predicate<Grant> unexpired) {
         Predicate<Grant> side = unexpired.and(grant -> grant.permitNumber >= firstValidNumber);
         return isQuorum(group.seats(), side)
-                && (isShorterListPermitted || group.holdsForReplacedSeats(now, seats -> isQuorum(seats, side)));
+                && (isShorterListPermitted
+                        || hadContactWhenShortened()
+                                && group.holdsForReplacedSeats(now, seats -> isQuorum(seats, side)));
+    }
+
+    /** Otherwise the skipped peer may be the one that the other regions reach, and go on without these writes. */
+    private boolean hadContactWhenShortened() {
+        return shortenedNanos - (regionUntilNanos - REGION_CONTACT_NANOS) <= SKIP_CONTACT_NANOS;
     }
 
     private boolean isQuorum(Seats seats, Predicate<Grant> side) {

@@ -27,7 +27,8 @@
  * <p>A write that has waited for 100 ms makes its node give <b>notice</b>: the grantors shorten the leases of the
  * overdue peers, so that they have expired when the write skips them after 900 ms. A peer that is merely slow stays
  * fresh, because the deadline moves on with each write that it acknowledges. If two nodes give notice of each other, a
- * grantor follows the first. Safety does not depend on notices.
+ * grantor follows the first. Safety does not depend on notices. With regions, a writer begins to skip a peer only if a
+ * majority of all seats has just answered it.
  *
  * <p>A member without a seat never makes one with a seat stale. Its notices do not shorten a seat's lease, and its
  * permit is not renewed while a seat that it leaves out asks for a lease.

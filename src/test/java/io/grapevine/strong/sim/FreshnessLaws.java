@@ -317,6 +317,25 @@ final class FreshnessLaws {
         });
     }
 
+    /** The region's third node turns fresh without the write when the other two have lost their seats. */
+    @ParameterizedTest(name = "cut off from the other regions too: {0}")
+    @ValueSource(booleans = {false, true})
+    void aWriteSkipsAPeerOnlyInContactWithTheOtherRegions(boolean isCutOff) {
+        Consumer<Deployment> twoRegions = deployment -> {
+            for (int index = 0; index < 7; index++) {
+                deployment.cluster.machines.get(index).labels = List.of(index < 3 ? "region=a" : "region=b");
+            }
+        };
+        with(7, 1, twoRegions, run -> {
+            List<Machine> region = run.deployment.running().subList(0, 3);
+            NodeClient writer = NodeClient.at(region.get(0));
+            run.simulator.run(10 * SECOND);
+            assertThat(writer.putUnmarked("session", new byte[1])).isTrue();
+            run.deployment.cutOff(isCutOff ? region.subList(0, 2) : region.subList(2, 3));
+            assertThat(writer.putUnmarked("session", new byte[2])).isEqualTo(!isCutOff);
+        });
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {90, 150, 300})
     void nodesThatAreFarApartStayFresh(int oneWayMillis) {
