@@ -22,7 +22,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -50,6 +56,8 @@ final class ServiceFailuresIT extends StatefulSetStory {
     private static final String CUT_LINK = "the link between two pods is cut for 30 s";
     private static final String MUTE_POD = "a pod cannot send to its peers for 30 s";
     private static final String SLOW_POD = "a pod has too little CPU, goes on standby and returns";
+    private static final String BULK_LOAD = "a bulk load over 96 connections for 20 s";
+    private static final int BULK_CONNECTIONS = 96;
     private static final String REFUSE = "refuse";
     private static final List<String> SETTINGS = List.of(
             System.getProperty("grapevine.events.whenStale", "mark,refuse").split(","));
@@ -185,7 +193,36 @@ final class ServiceFailuresIT extends StatefulSetStory {
             network.heal();
         });
         events.put(SLOW_POD, round -> starve(victim(round)));
+        events.put(BULK_LOAD, round -> loadInBulk());
         return events;
+    }
+
+    /** Writes batches to all pods, as fast as they answer. */
+    private void loadInBulk() throws InterruptedException {
+        byte[] batch = IntStream.range(0, 100)
+                .mapToObj(i -> "{\"key\":\"bulk-" + i + "\",\"value\":\"" + "v".repeat(100) + "\"}")
+                .collect(Collectors.joining(",", "{\"entries\":[", "]}"))
+                .getBytes(US_ASCII);
+        List<Pod> pods = shop.pods();
+        AtomicBoolean isOver = new AtomicBoolean();
+        ExecutorService threads = Executors.newCachedThreadPool();
+        List<Future<?>> writers = new ArrayList<>();
+        try {
+            for (int i = 0; i < BULK_CONNECTIONS; i++) {
+                Pod pod = pods.get(i % pods.size());
+                writers.add(threads.submit(() -> {
+                    while (!isOver.get()) {
+                        assertThat(pod.client().must("POST", "/v1/batch/put?ttl=1m", batch).statusCode())
+                                .isEqualTo(200);
+                    }
+                }));
+            }
+            letRun(20, 3);
+        } finally {
+            isOver.set(true);
+            threads.shutdown();
+        }
+        writers.forEach(writer -> assertThat(writer).succeedsWithin(Patience.TIME));
     }
 
     /** Lets a pod run for a fifth of the time, until it is on standby. */

@@ -23,7 +23,10 @@ final class BulkLoadScenario {
         holds(TestSize.seed(1), simulator -> {
             try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
                 deployment.cluster.network.setLatency(8 * MILLI);
+                deployment.cluster.machines.forEach(machine -> machine.allowsStandby = true);
                 FreshnessOperator run = new FreshnessOperator(deployment);
+                // No node goes on standby soon after a start.
+                simulator.run(30 * SECOND);
                 run.clients.run(SECOND);
                 BulkLoad load = new BulkLoad(run, CONNECTIONS + 20);
                 load.connect(run.process(0), CONNECTIONS);
@@ -31,6 +34,8 @@ final class BulkLoadScenario {
                 List<Long> durations = new ArrayList<>();
                 run.demandNoMarks(() -> run.await("the load does not end", () -> {
                     writeOne(run, durations);
+                    assertThat(deployment.cluster.processes())
+                            .noneMatch(node -> node.standbyPhase().isOutOfService());
                     return load.isDone();
                 }));
 

@@ -13,8 +13,9 @@ import java.util.Set;
  * Makes members slow in a cluster whose nodes go on standby, while the {@link FreshnessClients} send requests.
  *
  * <p>In a <b>gentle</b> run, no fault makes a node stale by itself, so no answer may be old for a client that ignores
- * the mark and follows the readiness probe. The other runs add long pauses, flapping links and all faults of the {@link
- * FreshnessOperator}. There, that client must get no old answer from a node that has given up its lease.
+ * the mark and follows the readiness probe. The other runs add long pauses, flapping links, bulk loads and all
+ * faults of the {@link FreshnessOperator}. There, that client must get no old answer from a node that has given up its
+ * lease.
  */
 final class SlowMemberOperator {
 
@@ -50,6 +51,9 @@ final class SlowMemberOperator {
         simulator.run(20 * SECOND);
         for (int left = simulator.random.nextInt(1, 4); left > 0; left--) {
             slowDown(simulator.pick(operator.deployment.running()));
+            if (!isGentle && simulator.chance(0.3)) {
+                loadInBulk(simulator.pick(operator.deployment.cluster.processes()));
+            }
             operator.clients.run(simulator.random.nextLong(10 * SECOND, 30 * SECOND));
             if (!isGentle) {
                 operator.causeFault();
@@ -73,6 +77,11 @@ final class SlowMemberOperator {
             case 3 -> faults.throttle(machine, simulator.random.nextLong(500 * MILLI, 2 * SECOND), periodNanos);
             default -> faults.flap(machine, simulator.random.nextLong(500 * MILLI, periodNanos / 2), periodNanos);
         }
+    }
+
+    private void loadInBulk(NodeProcess node) {
+        operator.deployment.note("writes batches to " + node);
+        new BulkLoad(operator, 30).connect(node, 20);
     }
 
     private void awaitReturns() {
