@@ -98,6 +98,14 @@ final class Deployment implements AutoCloseable {
         return machine;
     }
 
+    /** Changes the seeds of all nodes, as if the running ones had been started with them. */
+    void setSeeds(List<Machine> seeds) {
+        cluster.seeds = seeds;
+        for (NodeProcess process : cluster.processes()) {
+            process.driver().run((node, now) -> node.onResolvedSeeds(now, cluster.resolveSeeds(process.machine()), 0));
+        }
+    }
+
     List<Machine> running() {
         return cluster.machines.stream()
                 .filter(machine -> machine.process() != null)

@@ -1,6 +1,5 @@
 package io.grapevine.strong.sim;
 
-import static io.grapevine.strong.sim.MembershipRun.LEAVE_NANOS;
 import static io.grapevine.strong.sim.NodeClient.at;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
@@ -31,8 +30,8 @@ final class StopEpisodes {
     void restartOnlySeed(Machine seed, boolean isOrderly, long downNanos) {
         List<Machine> seeds = deployment.cluster.seeds;
         deployment.note("makes " + seed + " the only seed");
-        deployment.cluster.seeds = List.of(seed);
-        run.pass(LEAVE_NANOS);
+        deployment.setSeeds(List.of(seed));
+        run.pass(simulator.duration(SECOND, 15 * SECOND));
         run.promise(seed, newKey("session"));
         if (isOrderly) {
             run.stop(List.of(seed));
@@ -45,7 +44,7 @@ final class StopEpisodes {
         run.pass(downNanos);
         run.start(List.of(seed));
         finish();
-        deployment.cluster.seeds = seeds;
+        deployment.setSeeds(seeds);
     }
 
     /**
