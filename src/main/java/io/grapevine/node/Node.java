@@ -482,7 +482,6 @@ public final class Node {
      */
     public void drain(Now now) {
         lifecycle.onLeaving();
-        membership.announceStop(now);
         retention.onStopping(now);
         membership.findDeadMembers(now);
         replication.drain(now);
@@ -490,6 +489,7 @@ public final class Node {
             events.add(EventMessages.awaitsMembers());
         }
         afterInput(now);
+        announceStop(now);
     }
 
     /**
@@ -519,7 +519,7 @@ public final class Node {
         // After a failed handover the node keeps its vote, or the others would be a majority without its writes.
         if (!lifecycle.isLeaving()) {
             roster.stopAtOnce(now);
-        } else if (isDrained(now)) {
+        } else if (lost == 0) {
             roster.stop(now);
         }
         List<String> lacking = roster.seatsWithoutHandover();

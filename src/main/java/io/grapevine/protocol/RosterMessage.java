@@ -9,14 +9,14 @@ import java.nio.ByteBuffer;
  *
  * <ul>
  * <li>66: {@code ROSTER}: length; the digest, 6 bytes. A report ends there, because each probe carries one. The others
- *     go on with {@code u8} 1 query, 2 synced, 3 state, 4 handover query or 5 handover done, and a state with the
- *     encoded roster
+ *     go on with {@code u8} 1 query, 2 synced, 3 state, 4 handover query or 5 handover done. A state ends with the
+ *     encoded roster, and a handover query with the digest of the sender's entries, 8 bytes
  * </ul>
  *
  * @param digest a hash of the roster, 48 bits
- * @param roster empty except in a state
+ * @param body empty except in a state and a handover query
  */
-public record RosterMessage(Type type, long digest, ByteBuffer roster) implements NodeMessage {
+public record RosterMessage(Type type, long digest, ByteBuffer body) implements NodeMessage {
 
     public static final int DIGEST_BYTES = 6;
 
@@ -42,10 +42,20 @@ public record RosterMessage(Type type, long digest, ByteBuffer roster) implement
         this(type, digest, NOTHING);
     }
 
-    /** A copy of the encoded roster. */
-    public byte[] rosterBytes() {
-        byte[] bytes = new byte[roster.remaining()];
-        roster.duplicate().get(bytes);
+    public static RosterMessage handoverQuery(long digest, long entriesDigest) {
+        return new RosterMessage(
+                Type.HANDOVER_QUERY, digest, ByteBuffer.allocate(Long.BYTES).putLong(0, entriesDigest));
+    }
+
+    /** Only for a handover query. */
+    public long entriesDigest() {
+        return body.getLong(body.position());
+    }
+
+    /** A copy of the body. */
+    public byte[] bodyBytes() {
+        byte[] bytes = new byte[body.remaining()];
+        body.duplicate().get(bytes);
         return bytes;
     }
 
@@ -56,22 +66,26 @@ public record RosterMessage(Type type, long digest, ByteBuffer roster) implement
             return new RosterMessage(Type.REPORT, digest);
         }
         int code = in.u8();
-        if (code == 0 || code >= Type.values().length || (rest > 1) != (Type.values()[code] == Type.STATE)) {
+        if (code == 0 || code >= Type.values().length || !fits(Type.values()[code], rest - 1)) {
             throw in.malformed("a roster message of type " + code + " with " + rest + " more bytes");
         }
         in.countMemory(DecodeMemoryLimit.LIST);
         return new RosterMessage(Type.values()[code], digest, ByteBuffer.wrap(in.bytes(rest - 1)));
     }
 
+    private static boolean fits(Type type, int bodyBytes) {
+        return type == Type.STATE ? bodyBytes > 0 : bodyBytes == (type == Type.HANDOVER_QUERY ? Long.BYTES : 0);
+    }
+
     @SuppressWarnings("EnumOrdinal")
     void write(ByteWriter out) {
-        out.varint(type == Type.REPORT ? DIGEST_BYTES : DIGEST_BYTES + 1L + roster.remaining());
+        out.varint(type == Type.REPORT ? DIGEST_BYTES : DIGEST_BYTES + 1L + body.remaining());
         out.fixed16((int) (digest >>> Integer.SIZE));
         out.fixed32((int) digest);
         if (type != Type.REPORT) {
             out.u8(type.ordinal());
-            out.countMemory(DecodeMemoryLimit.LIST + DecodeMemoryLimit.bytes(roster.remaining()));
-            out.bytes(rosterBytes());
+            out.countMemory(DecodeMemoryLimit.LIST + DecodeMemoryLimit.bytes(body.remaining()));
+            out.bytes(bodyBytes());
         }
     }
 }

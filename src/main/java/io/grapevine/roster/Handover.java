@@ -4,6 +4,7 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -19,7 +20,7 @@ import java.util.TreeSet;
  * majority of the voting seats that are not stopping has to confirm that. Otherwise the stop counts like a crash.
  *
  * <p>The stopping node asks its <i>successors</i>, which are the peers that stay, and vote or are about to. Each
- * confirms after an exchange that began after the first query, unless it is stopping too by then.
+ * confirms if it has the same digest, or after an exchange that began after the first query, unless it is stopping too.
  */
 final class Handover {
 
@@ -32,6 +33,7 @@ final class Handover {
     private static final long SIGNAL_SPREAD_NANOS = 200_000_000L;
 
     private final Membership membership;
+    private final OrMap map;
     private final RosterGossip gossip;
     private final SeatPlanner planner;
     private final RosterHost host;
@@ -43,8 +45,9 @@ final class Handover {
     private long askingSinceNanos = Deadlines.NEVER;
     private long nextQueryNanos = Deadlines.NEVER;
 
-    Handover(Membership membership, RosterGossip gossip, SeatPlanner planner, RosterHost host) {
+    Handover(Membership membership, OrMap map, RosterGossip gossip, SeatPlanner planner, RosterHost host) {
         this.membership = membership;
+        this.map = map;
         this.gossip = gossip;
         this.planner = planner;
         this.host = host;
@@ -52,9 +55,9 @@ final class Handover {
 
     // ---- on a node that stays
 
-    void onQuery(Now now, MemberRecord stopping) {
+    void onQuery(Now now, MemberRecord stopping, long entriesDigest) {
         long sinceNanos = firstQueryNanos.computeIfAbsent(stopping.origin(), first -> now.nanos());
-        if (!isStopping(membership.self()) && host.tryCatchUp(now, stopping.origin(), sinceNanos)) {
+        if (!isStopping(membership.self()) && (entriesDigest == map.digest() || host.tryCatchUp(now, stopping.origin(), sinceNanos))) {
             gossip.send(stopping, RosterMessage.Type.HANDOVER_DONE);
         }
     }
@@ -80,7 +83,7 @@ final class Handover {
                 continue;
             }
             if (peer.can(MemberTraits.CONFIRMS_HANDOVERS)) {
-                gossip.send(peer, RosterMessage.Type.HANDOVER_QUERY);
+                gossip.askForHandover(peer, map.digest());
             } else {
                 gossip.ask(now, peer);
             }

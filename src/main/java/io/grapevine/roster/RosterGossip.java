@@ -95,7 +95,7 @@ final class RosterGossip {
     void onMessage(Now now, MemberRecord sender, RosterMessage message) throws IOException {
         long digest = message.digest();
         if (message.type() == RosterMessage.Type.STATE && !mergedDigests.contains(digest)) {
-            merge(Roster.decode(message.rosterBytes()));
+            merge(Roster.decode(message.bodyBytes()));
         }
         Peer peer = peer(sender);
         peer.digest = digest;
@@ -136,6 +136,10 @@ final class RosterGossip {
     /** Sends a message without the rows. */
     void send(MemberRecord to, RosterMessage.Type type) {
         enqueue(to, new RosterMessage(type, saved.digest()));
+    }
+
+    void askForHandover(MemberRecord to, long entriesDigest) {
+        enqueue(to, RosterMessage.handoverQuery(saved.digest(), entriesDigest));
     }
 
     /** Asks again for the rosters that have not arrived. */

@@ -75,7 +75,7 @@ public final class RosterKeeper {
         this.host = host;
         gossip = new RosterGossip(membership);
         planner = new SeatPlanner(membership);
-        handover = new Handover(membership, gossip, planner, host);
+        handover = new Handover(membership, map, gossip, planner, host);
         absences = new Absences(membership, map.hlc(), settings.forgetAfterNanos());
         formerPeers = new FormerPeers(membership, map);
         view = new RosterView(membership, gossip, formerPeers);
@@ -116,7 +116,7 @@ public final class RosterKeeper {
         }
         gossip.onMessage(now, member, message);
         if (message.type() == RosterMessage.Type.HANDOVER_QUERY) {
-            handover.onQuery(now, member);
+            handover.onQuery(now, member, message.entriesDigest());
         } else if (message.type() == RosterMessage.Type.HANDOVER_DONE) {
             handover.onConfirmed(member);
         }

@@ -34,7 +34,7 @@ final class OperatorMutants {
                 inserted(
                                 "SIGTERM hands nothing over",
                                 "node/Node.java",
-                                "public boolean isDrained(Now now) {",
+                                "public boolean tryHandOver(Now now) {",
                                 "if (now != null) return true;")
                         .from(30),
                 inserted(

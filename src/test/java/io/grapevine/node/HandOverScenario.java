@@ -157,6 +157,20 @@ final class HandOverScenario {
         }
     }
 
+    /** The writer's digest then never equals that of the stopping node. */
+    @Test
+    void abstainsWhileAnotherNodeWrites() {
+        List<Member> nodes = ready(3);
+        Member stopping = nodes.get(2);
+        stopping.input(Node::drain);
+        for (int i = 0; i < 50; i++) {
+            nodes.get(0).put("new-" + i, "v");
+            stopping.input(Node::tryHandOver);
+            cluster.run(10 * MILLI);
+        }
+        assertThat(nodes.get(0).node().roster().rows()).filteredOn(Row::counts).hasSize(2);
+    }
+
     @Test
     void aDrainingNodeTakesOverNoVote() {
         List<Member> nodes = ready(2);

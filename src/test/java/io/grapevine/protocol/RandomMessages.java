@@ -170,7 +170,8 @@ public final class RandomMessages {
                 new LeaseMessage.SlowPeers(random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList());
             case ROSTER -> {
                 RosterMessage.Type type = RosterMessage.Type.values()[random.nextInt(6)];
-                byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300) : 0];
+                byte[] roster = new byte[type == RosterMessage.Type.STATE ? 1 + random.nextInt(300)
+                        : type == RosterMessage.Type.HANDOVER_QUERY ? Long.BYTES : 0];
                 random.nextBytes(roster);
                 yield new RosterMessage(type, random.nextLong() >>> 16, ByteBuffer.wrap(roster));
             }
