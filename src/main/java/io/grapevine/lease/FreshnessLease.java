@@ -126,7 +126,10 @@ public final class FreshnessLease implements WritePermit {
     /** Sends the requests that are due. Most calls take constant time. */
     public void advance(Now now) {
         nextRequestNanos = Deadlines.NEVER;
-        if (isSuspended || !isWanted(now) || !applies(now) || replication.readiness().isStarting()) {
+        if (isSuspended
+                || !isWanted(now)
+                || !applies(now)
+                || replication.readiness().isStarting()) {
             return;
         }
         if (now.nanos() - askedNanos > 2 * RENEWAL_NANOS) {

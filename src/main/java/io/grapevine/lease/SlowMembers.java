@@ -114,7 +114,8 @@ public final class SlowMembers {
         if (!isAsked && found.isEmpty() && sent.isEmpty() && names.isEmpty() && namedSinceNanos.isEmpty()) {
             return;
         }
-        List<MemberRecord> members = new ArrayList<>(lease.applies(now) ? lease.group().peers() : List.of());
+        List<MemberRecord> members =
+                new ArrayList<>(lease.applies(now) ? lease.group().peers() : List.of());
         if (!found.isEmpty() || !sent.isEmpty() || isAsked && delays.hasEvidence()) {
             report(now, members, found);
         }

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The request threads of a service. Each has a connection and a key of its own, sends one write to four reads, and works
- * for 10 ms after each answer. So their throughput falls when writes get slow.
+ * The request threads of a service. Each has a connection and a key of its own, sends one write to four reads, and
+ * works for 10 ms after each answer. So their throughput falls when writes get slow.
  */
 final class ClientPool {
 

@@ -72,7 +72,8 @@ final class ConfigReaderTest {
     void aSlowNodeStaysUnlessTheConfigOrElseTheEnvironmentSaysStandby() throws Exception {
         Map<String, String> standby = Map.of("GRAPEVINE_WHEN_SLOW", "standby");
         assertThat(read("{'name':'a'}").gossip().whenSlow()).isEqualTo(WhenSlow.STAY);
-        assertThat(read("{'name':'a','gossip':{'whenSlow':'standby'}}").gossip().whenSlow()).isEqualTo(WhenSlow.STANDBY);
+        assertThat(read("{'name':'a','gossip':{'whenSlow':'standby'}}").gossip().whenSlow())
+                .isEqualTo(WhenSlow.STANDBY);
         assertThat(read("{'name':'a'}", standby).gossip().whenSlow()).isEqualTo(WhenSlow.STANDBY);
         assertThat(read("{'name':'a','gossip':{'whenSlow':'stay'}}", standby).gossip().whenSlow())
                 .isEqualTo(WhenSlow.STAY);

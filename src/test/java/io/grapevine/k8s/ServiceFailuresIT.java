@@ -252,7 +252,8 @@ final class ServiceFailuresIT extends StatefulSetStory {
         try (Socket socket = new Socket(pod.address(), shop.httpPort())) {
             socket.setSoTimeout(Patience.MILLIS);
             socket.getOutputStream().write("GET /health/live HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(US_ASCII));
-            assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII)).startsWith("HTTP/1.1 200");
+            assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+                    .startsWith("HTTP/1.1 200");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

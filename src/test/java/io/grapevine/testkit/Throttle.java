@@ -26,7 +26,8 @@ public final class Throttle implements AutoCloseable {
     private synchronized void step(boolean stops) {
         if (!isClosed) {
             (stops ? stop : resume).run();
-            var unused = timer.schedule(() -> step(!stops), (stops ? stopped : running).toNanos(), TimeUnit.NANOSECONDS);
+            var unused =
+                    timer.schedule(() -> step(!stops), (stops ? stopped : running).toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 

@@ -50,11 +50,14 @@ final class LoadBalancer {
 
     /** As the timer of an HTTP event loop, which runs late in a paused process. */
     private void closeConnections() {
-        deployment.cluster.processes().forEach(node -> new SimulatedThread(simulator, node).execute(() -> {
-            if (!endpoints.contains(node) && node.standbyPhase().closesConnections()) {
-                connected.remove(node);
-            }
-        }));
+        deployment
+                .cluster
+                .processes()
+                .forEach(node -> new SimulatedThread(simulator, node).execute(() -> {
+                    if (!endpoints.contains(node) && node.standbyPhase().closesConnections()) {
+                        connected.remove(node);
+                    }
+                }));
         simulator.after(SECOND, this::closeConnections);
     }
 }

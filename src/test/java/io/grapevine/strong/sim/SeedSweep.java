@@ -26,7 +26,8 @@ public final class SeedSweep {
         if (arguments.length < 2
                 || !List.of("operator", "merged", "clocks", "cuts", "members", "fresh", "slow", "plans")
                         .contains(arguments[0])) {
-            System.err.println("usage: SeedSweep operator|merged|clocks|cuts|members|fresh|slow|plans FIRST_SEED [SEED_COUNT]");
+            System.err.println(
+                    "usage: SeedSweep operator|merged|clocks|cuts|members|fresh|slow|plans FIRST_SEED [SEED_COUNT]");
             System.exit(2);
         }
         LongFunction<Result> simulation = switch (arguments[0]) {

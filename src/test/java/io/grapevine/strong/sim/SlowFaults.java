@@ -36,7 +36,8 @@ final class SlowFaults {
     }
 
     void flap(Machine machine, long downNanos, long periodNanos) {
-        deployment.note("cuts off " + machine + " for " + downNanos / MILLI + " of each " + periodNanos / MILLI + " ms");
+        deployment.note(
+                "cuts off " + machine + " for " + downNanos / MILLI + " of each " + periodNanos / MILLI + " ms");
         long beganNanos = simulator.nanos();
         deployment.cluster.network.add(new Cut(
                 EnumSet.allOf(Protocol.class),
