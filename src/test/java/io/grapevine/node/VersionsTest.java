@@ -204,6 +204,21 @@ final class VersionsTest {
         assertThat(node.members().get(THIRD)).isEqualTo(newer.withTraits(TRAITS));
     }
 
+    /** A node that was cut off may hear of the return in plain text. Its writes would skip that member for good. */
+    @Test
+    void aStandbyIsNotInheritedThroughPlainText() {
+        long standby = MemberTraits.OUT_OF_SERVICE | MemberTraits.ON_STANDBY;
+        MemberRecord third = record("n3", THIRD, ELSEWHERE)
+                .withTraits(new MemberTraits(TRAITS.capabilities() | standby, TRAITS.labels()));
+        join(EnvelopeHeader.PLAIN);
+        hear(EnvelopeHeader.NEWEST, gossip(0), new Updates(List.of(third)));
+        assertThat(traits(THIRD)).isEqualTo(third.traits());
+        MemberRecord returned = new MemberRecord(
+                "n3", THIRD, third.startMillis(), ELSEWHERE, third.http(), 2, true, MemberState.ALIVE, null, null);
+        hear(EnvelopeHeader.PLAIN, new Updates(List.of(returned)));
+        assertThat(traits(THIRD)).isEqualTo(TRAITS);
+    }
+
     @Test
     void countersAddUpOnlyOnceTheNodeIsReady() {
         Pair pair = new Pair(1);

@@ -45,12 +45,6 @@ final class FreshnessLaws {
         }
     }
 
-    /** A node that was cut off hears of a return from standby only in plain text, which has no capabilities. */
-    @Test
-    void aReturnFromStandbyReachesANodeThatWasCutOff() {
-        holds(9, SlowMemberOperator::run);
-    }
-
     @Test
     void aCutLinkMakesOneOfItsEndsStale() {
         with(3, run -> {
