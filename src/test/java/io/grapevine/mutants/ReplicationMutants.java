@@ -145,7 +145,7 @@ final class ReplicationMutants {
                                 "localEntriesStayWithinTheMemoryLimit")
                         .edit("node/ClientWrites.java", "        replication.writes().onPutLocal(now);\n        return entry;", "        return entry;"),
                 Mutant.of("every node evicts the whole excess", Nets.CROWDED, "evicted too much").from(9)
-                        .edit(EVICTOR, "(bytes - settings.maxBytes()) / owners.count()", "bytes - settings.maxBytes()"),
+                        .edit(EVICTOR, "(bytes - settings.maxBytes() - 1) / owners.count() + 1", "bytes - settings.maxBytes()"),
                 Mutant.of("nodes evict keys that they do not own", Nets.CROWDED, "evicted what is used",
                                 "evicted too much")
                         .edit(EVICTOR, "entry -> entry.isLocal() || owners.owns(map.self(), entry)",

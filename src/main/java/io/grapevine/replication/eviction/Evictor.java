@@ -355,7 +355,8 @@ public final class Evictor {
             roundNanos = now.nanos();
             sendServed(ready);
             owners.update(map.self(), ready, peerTable.all());
-            shareLeftBytes = owners.haveSelf() ? (bytes - settings.maxBytes()) / owners.count() : 0;
+            // Rounded up, or an excess of a few bytes would stay for ever.
+            shareLeftBytes = owners.haveSelf() ? (bytes - settings.maxBytes() - 1) / owners.count() + 1 : 0;
             balance.update(now, ready, sparesOthers());
         }
         if (owners.areOthersBehind() && evictOwnWrites(now)) {
