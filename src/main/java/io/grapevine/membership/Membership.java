@@ -297,10 +297,10 @@ public final class Membership {
     }
 
     /** Goes on under another name after a refusal, so that the others take this node's last writes. It has to leave soon. */
-    public void rename(Now now, String name) {
+    public void rename(Now now) {
         isRenamed = true;
         mode = Mode.CONNECTED;
-        self.rename(name);
+        self.rename(NameConflictRule.replacedName(self.record().name(), self.origin()));
         parts.broadcasts.clear();
         contactMembers();
         parts.rounds.schedule(now.nanos());

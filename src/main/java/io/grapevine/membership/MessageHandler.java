@@ -166,7 +166,11 @@ final class MessageHandler {
      * That node may have been paused or partitioned, and cannot know that the cluster has given its name away.
      */
     private boolean obeysNameRefusalFrom(Origin sender) {
-        return table.get(sender) != null || table.live().isEmpty();
+        MemberRow member = table.get(sender);
+        // A refusal can arrive after its sender has given up the name, and has become a member.
+        return member == null
+                ? table.live().isEmpty()
+                : !member.name().equals(NameConflictRule.replacedName(self.record().name(), sender));
     }
 
     /** Handles a message that this node has sent to itself: one of the seeds is its own address. */

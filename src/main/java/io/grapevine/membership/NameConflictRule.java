@@ -1,5 +1,6 @@
 package io.grapevine.membership;
 
+import io.grapevine.base.Origin;
 import io.grapevine.protocol.MemberRecord;
 
 /**
@@ -22,6 +23,12 @@ final class NameConflictRule {
     }
 
     private NameConflictRule() {}
+
+    /** What the others call a run that has lost its name, while it hands over its writes. */
+    static String replacedName(String name, Origin origin) {
+        String end = "-replaced-" + origin.toString().substring(0, 8);
+        return name.substring(0, Math.min(name.length(), MemberRecord.MAX_NAME_BYTES - end.length())) + end;
+    }
 
     /**
      * @param returning whether the record's origin was a member before and is marked dead or left, so that its name was

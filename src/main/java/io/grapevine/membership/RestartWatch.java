@@ -15,6 +15,9 @@ final class RestartWatch {
 
     private static final long SLOW_INTERVAL_NANOS = 900_000_000L;
 
+    /** More than the default probe interval, so that a pair of nodes needs no further pings. */
+    private static final long SILENCE_NANOS = 1_100_000_000L;
+
     /** For so long after its end, a member is pinged at the fast rate. */
     private static final long FAST_PHASE_NANOS = 5_000_000_000L;
 
@@ -51,7 +54,7 @@ final class RestartWatch {
     private boolean isDue(long nowNanos, MemberRow member, boolean isSlowPingDue) {
         if (member.isLive()) {
             // A crashed process can be back before the failure detector has probed it.
-            return nowNanos - member.heardNanos() >= SLOW_INTERVAL_NANOS && seeds.isOnlyOther(member);
+            return nowNanos - member.heardNanos() >= SILENCE_NANOS && seeds.isOnlyOther(member);
         }
         return (isSlowPingDue || nowNanos - member.sinceNanos() < FAST_PHASE_NANOS)
                 && !member.record().can(MemberTraits.DISCONNECTED)

@@ -653,16 +653,9 @@ public final class Node {
 
     private void handOver(Now now) {
         lifecycle.onReplaced(now);
-        membership.rename(now, replacedName());
+        membership.rename(now);
         membership.findDeadMembers(now);
         membership.peers().forEach(peer -> updatePeer(now, peer.origin()));
-    }
-
-    /** What the others call this node while it hands over: its name, that it was replaced, and the beginning of its origin. */
-    private String replacedName() {
-        String end = "-replaced-" + map.self().toString().substring(0, 8);
-        String name = settings.name();
-        return name.substring(0, Math.min(name.length(), MemberRecord.MAX_NAME_BYTES - end.length())) + end;
     }
 
     /** The cluster does not take this node in. */

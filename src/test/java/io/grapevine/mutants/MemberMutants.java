@@ -73,7 +73,7 @@ final class MemberMutants {
                         .edit("driver/NodeClock.java", "            suspendedNanos += suspended;\n", ""),
                 Mutant.ofTest("a replacement obeys the node that it has replaced", "membership.NameConflictScenario",
                                 "aNodeThatWasCutOffDoesNotPushOutItsReplacement")
-                        .edit("membership/MessageHandler.java", "return table.get(sender) != null || table.live().isEmpty();", "return true;"),
+                        .edit("membership/MessageHandler.java", "? table.live().isEmpty()", "? true"),
                 Mutant.ofTest("a replaced node without writes leaves at once", "node.HandOverScenario",
                                 "aReplacedNodeHandsOverWhatIsWrittenAfterItsRefusal")
                         .edit("node/Node.java", "lifecycle.wasReady() || ", ""),
