@@ -91,7 +91,10 @@ public record RosterReport(
 
     /** Whom a node without a majority waits for, and what to do, in sentences. Null if it waits for nobody. */
     public @Nullable String outage() {
-        List<String> names = rows.stream().filter(row -> !hasMajority && command(row) != null).map(Row::name).toList();
+        List<String> names = rows.stream()
+                .filter(row -> !hasMajority && command(row) != null)
+                .map(Row::name)
+                .toList();
         if (names.isEmpty()) {
             return null;
         }

@@ -57,7 +57,8 @@ final class Handover {
 
     void onQuery(Now now, MemberRecord stopping, long entriesDigest) {
         long sinceNanos = firstQueryNanos.computeIfAbsent(stopping.origin(), first -> now.nanos());
-        if (!isStopping(membership.self()) && (entriesDigest == map.digest() || host.tryCatchUp(now, stopping.origin(), sinceNanos))) {
+        if (!isStopping(membership.self())
+                && (entriesDigest == map.digest() || host.tryCatchUp(now, stopping.origin(), sinceNanos))) {
             gossip.send(stopping, RosterMessage.Type.HANDOVER_DONE);
         }
     }
@@ -106,8 +107,8 @@ final class Handover {
         boolean isAnyConfirmed = successors.stream().anyMatch(this::hasConfirmed);
         return !isConfirmed()
                 && successors.stream()
-                        .anyMatch(peer ->
-                                !hasConfirmed(peer) && (peer.state() == MemberState.ALIVE || !isAnyConfirmed));
+                        .anyMatch(
+                                peer -> !hasConfirmed(peer) && (peer.state() == MemberState.ALIVE || !isAnyConfirmed));
     }
 
     /** The seats that may run on without this node's data; none if a successor has it, or if all nodes stop. */

@@ -253,7 +253,9 @@ final class RosterGossip {
         if (peer.sentDigest != saved.digest() || now.nanos() - peer.sentNanos >= retryNanos(member)) {
             peer.sentDigest = saved.digest();
             peer.sentNanos = now.nanos();
-            enqueue(member, new RosterMessage(RosterMessage.Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
+            enqueue(
+                    member,
+                    new RosterMessage(RosterMessage.Type.STATE, saved.digest(), ByteBuffer.wrap(saved.encode())));
         }
     }
 

@@ -80,8 +80,8 @@ final class SeatPlanner {
         List<Row> leaving = new ArrayList<>();
         for (Row row : surplus) {
             long sinceNanos = goneSinceNanos.getOrDefault(row.name(), now.nanos());
-            boolean isReplaced = !joining.isEmpty()
-                    || seatedNanos != Deadlines.NEVER && sinceNanos - seatedNanos < DETECTION_NANOS;
+            boolean isReplaced =
+                    !joining.isEmpty() || seatedNanos != Deadlines.NEVER && sinceNanos - seatedNanos < DETECTION_NANOS;
             if (membership.isLiving(row.name())
                     ? leaving.size() < spareVotes / 2
                     : row.isForgotten() || isDead(row) && isReplaced || now.nanos() - sinceNanos >= LEAVE_AFTER_NANOS) {

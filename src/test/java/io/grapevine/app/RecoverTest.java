@@ -35,8 +35,14 @@ final class RecoverTest {
                 .contains(NAMES, ADVICE));
         soon().untilAsserted(() -> assertThat(cluster.run(1, "recover"))
                 .startsWith("0 Surviving: node-1\nTo be given up: node-2, node-3\n")
-                .contains("Merged keys keep", "Strong keys and locks: Writes after", "locks are granted again", "Nothing was changed"));
-        assertThat(call(cluster, "GET", "/health/ready?fresh=true", "")).startsWith("503 ").contains(NAMES, ADVICE);
+                .contains(
+                        "Merged keys keep",
+                        "Strong keys and locks: Writes after",
+                        "locks are granted again",
+                        "Nothing was changed"));
+        assertThat(call(cluster, "GET", "/health/ready?fresh=true", ""))
+                .startsWith("503 ")
+                .contains(NAMES, ADVICE);
         assertThat(cluster.run(1, "cluster")).contains("refuses", NAMES, ADVICE).doesNotContain("grapevine forget");
         assertThat(cluster.run(1, "doctor"))
                 .contains("no-majority (node-1)", "refuses", NAMES, ADVICE)
@@ -45,7 +51,8 @@ final class RecoverTest {
         assertThat(cluster.run(1, "recover", "--confirm")).startsWith("0 ").contains("Given up: node-2, node-3");
 
         assertThat(call(cluster, "GET", "/v1/entries/session", "")).isEqualTo("200 ada");
-        assertThat(call(cluster, "GET", "/health/ready?fresh=true&strong=true", "")).startsWith("200 ");
+        assertThat(call(cluster, "GET", "/health/ready?fresh=true&strong=true", ""))
+                .startsWith("200 ");
         assertThat(cluster.run(1, "recover", "--confirm")).startsWith("0 The cluster has a majority");
     }
 
@@ -58,7 +65,8 @@ final class RecoverTest {
             cluster.crash(2);
             cluster.crash(3);
             recover(cluster);
-            soon().until(() -> call(cluster, "POST", "/v1/locks/second?ttl=10s", "").startsWith("20"));
+            soon().until(() ->
+                    call(cluster, "POST", "/v1/locks/second?ttl=10s", "").startsWith("20"));
         }
     }
 

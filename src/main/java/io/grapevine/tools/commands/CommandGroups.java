@@ -15,7 +15,16 @@ final class CommandGroups {
     private static final List<Group> GROUPS = List.of(
             group("Get started", "demo", "run", "completion"),
             group("Read and write keys", "get", "put", "patch", "rm", "ls", "touch", "incr", "watch", "lock"),
-            group("Operate a cluster", "cluster", "doctor", "reload", "backup", "restore", "forget", "recover", "voters"),
+            group(
+                    "Operate a cluster",
+                    "cluster",
+                    "doctor",
+                    "reload",
+                    "backup",
+                    "restore",
+                    "forget",
+                    "recover",
+                    "voters"),
             group("Monitor", "top", "usage", "hotkeys", "clients", "latency", "slowlog", "monitor", "contributions"),
             group("Trace and verify changes", "explain", "history", "verify", "audit"),
             group("Work with Redis", "redis", "import", "export"),

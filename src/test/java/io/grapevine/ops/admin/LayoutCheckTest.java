@@ -34,6 +34,7 @@ final class LayoutCheckTest {
         }
         List<Finding> findings = new ArrayList<>();
         LayoutCheck.examine(rows, findings);
-        assertThat(findings.stream().map(Finding::advice).collect(Collectors.joining())).isEqualTo(advice);
+        assertThat(findings.stream().map(Finding::advice).collect(Collectors.joining()))
+                .isEqualTo(advice);
     }
 }

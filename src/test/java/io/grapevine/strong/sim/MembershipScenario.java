@@ -100,29 +100,42 @@ final class MembershipScenario {
     @ParameterizedTest(name = "orderly: {0}, down for {1} s")
     @CsvSource({"true, 0", "false, 0", "true, 12", "false, 100"})
     void theOnlySeedIsFoundBeforeItFounds(boolean isOrderly, int downSeconds) {
-        inCluster(Layout.HOSTS, 3, false, run -> new StopEpisodes(run)
-                .restartOnlySeed(machine(run, 0), isOrderly, downSeconds * SECOND));
+        inCluster(
+                Layout.HOSTS,
+                3,
+                false,
+                run -> new StopEpisodes(run).restartOnlySeed(machine(run, 0), isOrderly, downSeconds * SECOND));
     }
 
     @ParameterizedTest(name = "disks: {0}, lag of {1} s")
     @CsvSource({"false, 3", "true, 3", "false, 30", "true, 30"})
     void twoNodesStopBesideOneThatLags(boolean haveDisks, int lagSeconds) {
-        inCluster(Layout.PODS, 3, haveDisks, run -> new StopEpisodes(run)
-                .stopBesideLaggard(run.deployment.running(), machine(run, 0), lagSeconds * SECOND));
+        inCluster(
+                Layout.PODS,
+                3,
+                haveDisks,
+                run -> new StopEpisodes(run)
+                        .stopBesideLaggard(run.deployment.running(), machine(run, 0), lagSeconds * SECOND));
     }
 
     @ParameterizedTest(name = "at once: {0}")
     @ValueSource(booleans = {false, true})
     void twoNodesRestartRightAfterTheThirdHasCrashed(boolean isAtOnce) {
-        inCluster(Layout.HOSTS, 3, true, run -> new StopEpisodes(run)
-                .restartBesideCrashed(run.deployment.running(), machine(run, 2), isAtOnce));
+        inCluster(
+                Layout.HOSTS,
+                3,
+                true,
+                run -> new StopEpisodes(run).restartBesideCrashed(run.deployment.running(), machine(run, 2), isAtOnce));
     }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void anyTwoPodsWorkAfterAllHaveStoppedTogether(int missing) {
-        inCluster(Layout.PODS, 3, true, run -> new StopEpisodes(run)
-                .stopAll(run.deployment.running(), machine(run, missing)));
+        inCluster(
+                Layout.PODS,
+                3,
+                true,
+                run -> new StopEpisodes(run).stopAll(run.deployment.running(), machine(run, missing)));
     }
 
     // ---- partitions

@@ -67,7 +67,10 @@ final class StopEpisodes {
         run.stop(stopping, simulator.duration(MILLI, 50 * MILLI));
         run.pass(Math.max(lagNanos, 5 * SECOND));
         if (lagNanos < 4 * SECOND) {
-            run.demand("no handover", 5 * SECOND, () -> at(survivor).isFresh() && at(survivor).shows(page));
+            run.demand(
+                    "no handover",
+                    5 * SECOND,
+                    () -> at(survivor).isFresh() && at(survivor).shows(page));
         } else if (!survivor.hasDisk) {
             // The value has ended with the nodes that had it.
             run.reads.clear();
