@@ -100,7 +100,10 @@ final class StaleBeginnings {
                 && found.stream().allMatch(value -> value.isExclusive() && value.existsSince() < lastEnd);
         long rank = rank(now, key, isRemoved ? 0 : lastEnd, !(isDocument && hasFoundValue));
         map.hlc().observe(rank);
-        long creation = found.stream().mapToLong(ValueId::created).max().orElseGet(() -> map.hlc().tick(now));
+        long creation = found.stream()
+                .mapToLong(ValueId::created)
+                .max()
+                .orElseGet(() -> map.hlc().tick(now));
         return new Beginning(rank, creation);
     }
 

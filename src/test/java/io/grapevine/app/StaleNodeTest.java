@@ -194,7 +194,9 @@ final class StaleNodeTest {
         }
         assertThat(call("POST /v1/batch/delete", "{\"entries\":[{\"key\":\"removed\"}]}", acks))
                 .contains("\"status\":504");
-        assertThat(call("DELETE /v1/entries/removed", "")).startsWith("http/1.1 404").contains(STALE);
+        assertThat(call("DELETE /v1/entries/removed", ""))
+                .startsWith("http/1.1 404")
+                .contains(STALE);
     }
 
     @Test

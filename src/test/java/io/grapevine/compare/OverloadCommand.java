@@ -58,7 +58,8 @@ final class OverloadCommand extends Comparison {
     private double warmUpSeconds;
 
     private final ResultTable table = new ResultTable();
-    private final List<HttpCall> batches = IntStream.range(0, BATCH_COUNT).mapToObj(OverloadCommand::batch).toList();
+    private final List<HttpCall> batches =
+            IntStream.range(0, BATCH_COUNT).mapToObj(OverloadCommand::batch).toList();
 
     /** The responses of one kind of client. A bad one is marked as stale, refused or wrong. */
     private static final class Tally {
@@ -115,7 +116,8 @@ final class OverloadCommand extends Comparison {
         for (int count : connectionCounts) {
             runs.put(count, run(nodes, count, seconds));
         }
-        double best = runs.values().stream().mapToDouble(Run::entriesPerSecond).max().orElseThrow();
+        double best =
+                runs.values().stream().mapToDouble(Run::entriesPerSecond).max().orElseThrow();
         runs.forEach((count, run) -> {
             String row = count + " connections";
             int singleCount = run.reads.latencies.count() + run.writes.latencies.count();

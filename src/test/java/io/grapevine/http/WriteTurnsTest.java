@@ -46,7 +46,8 @@ final class WriteTurnsTest {
 
         try (RawClient writer = node.raw();
                 RawClient reader = node.raw()) {
-            writer.send(request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
+            writer.send(
+                    request + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + body.length() + "\r\n\r\n" + body);
             for (int i = 0; i < 50; i++) {
                 assertThat(reader.request("GET", "/v1/entries/k").response()).endsWith("\r\n\r\n7");
                 assertThat(reader.request("GET", "/health/live").status()).isEqualTo(200);

@@ -212,7 +212,9 @@ final class ServiceFailuresIT extends StatefulSetStory {
                 Pod pod = pods.get(i % pods.size());
                 writers.add(threads.submit(() -> {
                     while (!isOver.get()) {
-                        assertThat(pod.client().must("POST", "/v1/batch/put?ttl=1m", batch).statusCode())
+                        assertThat(pod.client()
+                                        .must("POST", "/v1/batch/put?ttl=1m", batch)
+                                        .statusCode())
                                 .isEqualTo(200);
                     }
                 }));
