@@ -349,13 +349,13 @@ public final class Evictor {
         }
     }
 
+    /** Each owner's share is rounded up, or an excess of a few bytes would stay for ever. */
     private void evict(Now now, long bytes, boolean ready) {
         if (!roundOpen || now.nanos() - roundNanos >= ROUND_NANOS) {
             roundOpen = true;
             roundNanos = now.nanos();
             sendServed(ready);
             owners.update(map.self(), ready, peerTable.all());
-            // Rounded up, or an excess of a few bytes would stay for ever.
             shareLeftBytes = owners.haveSelf() ? (bytes - settings.maxBytes() - 1) / owners.count() + 1 : 0;
             balance.update(now, ready, sparesOthers());
         }
