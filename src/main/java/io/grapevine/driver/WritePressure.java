@@ -36,7 +36,7 @@ public final class WritePressure {
         return backlogDelayNanos;
     }
 
-    /** See {@link io.grapevine.replication.WriteWindow}. */
+    /** See {@link io.grapevine.replication.AckWindow}. */
     public boolean isWindowFull() {
         return isWindowFull;
     }

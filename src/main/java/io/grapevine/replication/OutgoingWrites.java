@@ -47,7 +47,7 @@ public final class OutgoingWrites {
     private final UnchangedKeys unchanged;
     private final Removals removals;
     private final LateWrites late;
-    private final WriteWindow window = new WriteWindow();
+    private final AckWindow window = new AckWindow();
     private BiConsumer<Now, Entry> mergedListener = (now, version) -> {};
     private long reportCount;
 
@@ -346,7 +346,7 @@ public final class OutgoingWrites {
         }
     }
 
-    public WriteWindow window() {
+    public AckWindow window() {
         return window;
     }
 

@@ -18,7 +18,6 @@ final class WriteWindow {
     private long afterTimestamp = Long.MAX_VALUE;
     /** The same for the current generation alone. */
     private long generationAfterTimestamp;
-
     private long highestTimestamp;
     private long addedBytes;
     private long generationSinceNanos;

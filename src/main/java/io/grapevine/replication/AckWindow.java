@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The window follows the speed of the peers: it grows by each write that they acknowledge within the target, and
  * shrinks by each one that takes longer. It starts small, because cold JVMs are slow.
  */
-public final class WriteWindow {
+public final class AckWindow {
 
     /** To replicate any change takes about as long as to transfer this many bytes. */
     private static final int CHANGE_BYTES = 2_048;
@@ -41,7 +41,7 @@ public final class WriteWindow {
     private long usedBytes;
     private long limitBytes = MIN_BYTES;
 
-    WriteWindow() {}
+    AckWindow() {}
 
     /** @param reply null if no reply waits for the change */
     void add(Now now, @Nullable PendingReply reply, long entryBytes) {

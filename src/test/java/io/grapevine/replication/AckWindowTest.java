@@ -6,11 +6,11 @@ import io.grapevine.base.Now;
 import io.grapevine.replication.send.PendingReply;
 import org.junit.jupiter.api.Test;
 
-final class WriteWindowTest {
+final class AckWindowTest {
 
     private static final long MILLI = 1_000_000;
 
-    private final WriteWindow window = new WriteWindow();
+    private final AckWindow window = new AckWindow();
     private Now now = new Now(0, 0);
 
     private static final class Reply extends PendingReply {
