@@ -190,6 +190,8 @@ final class TouchScenario {
     @Test
     void aTouchSendsNoValue() {
         SimulatedCluster cluster = started(2);
+        // Touches that replies wait for would each leave in a datagram of their own, and its header would count too.
+        cluster.syncWrites = false;
         Member writer = cluster.members.get(0);
         for (int i = 0; i < ENTRIES; i++) {
             writer.put("k" + i, new byte[i % 2 == 0 ? 10_000 : 1_000], HOUR);
