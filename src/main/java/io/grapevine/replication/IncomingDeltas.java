@@ -58,13 +58,14 @@ public final class IncomingDeltas {
     void onDelta(Now now, Address from, @Nullable PeerState peerState, Delta delta) {
         deltaReceiver.prefetch(delta.items());
         for (Item item : delta.items()) {
+            boolean wasHeld = item instanceof Deaths removal && removal.endsBefore() != 0 && holdsAny(removal);
             if (!evictor.isFull() || !isFetched(item)) {
                 deltaReceiver.onItem(now, from, item);
             } else if (item instanceof Announcement ignored) {
                 deltaReceiver.shedReplaced(ignored.kills());
             }
             if (item instanceof Deaths deaths && deaths.endsBefore() != 0) {
-                writes.onRemovedAtPeer(now, deaths.keyHash(), deaths.endsBefore());
+                writes.onRemovedAtPeer(now, deaths.keyHash(), deaths.endsBefore(), wasHeld);
             }
             if (item instanceof Deaths deaths && deaths.cause() == RemovalCause.REMOVED) {
                 deaths.dots().forEach(dot -> removedListener.accept(now, dot));
@@ -73,6 +74,15 @@ public final class IncomingDeltas {
         if (peerState != null && delta.session() != Delta.UNACKNOWLEDGED && !lacksBase(delta)) {
             activePeers.onDelta(now, peerState, delta);
         }
+    }
+
+    private boolean holdsAny(Deaths deaths) {
+        for (Dot dot : deaths.dots()) {
+            if (map.dots().state(dot) == OrMap.State.LIVE) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**

@@ -67,9 +67,12 @@ final class LateWrites {
         onChanged(keyHash);
     }
 
-    /** The peer's reply waits for this, so its record outlives a crash just after that reply. */
-    void onRemovedAtPeer(long keyHash, long timestamp) {
-        if (removals.isRetaining()) {
+    /**
+     * The peer's reply waits for this, so its record outlives a crash just after that reply. A node that has never held
+     * the value has no record of its end, and would backdate the key's next value to before it.
+     */
+    void onRemovedAtPeer(long keyHash, long timestamp, boolean wasHeld) {
+        if (removals.isRetaining() || !wasHeld) {
             removals.putValue(Kind.KEY, keyId(keyHash), timestamp, true);
         }
     }

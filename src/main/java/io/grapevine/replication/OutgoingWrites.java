@@ -208,9 +208,13 @@ public final class OutgoingWrites {
         disseminator.setRemovedKey(key, timestamp);
     }
 
-    /** A client of a peer has removed a key. Ends an older value, as that peer would when the value reached it. */
-    void onRemovedAtPeer(Now now, long keyHash, long timestamp) {
-        late.onRemovedAtPeer(keyHash, timestamp);
+    /**
+     * A client of a peer has removed a key. Ends an older value, as that peer would when the value reached it.
+     *
+     * @param wasHeld whether this node had the removed value
+     */
+    void onRemovedAtPeer(Now now, long keyHash, long timestamp, boolean wasHeld) {
+        late.onRemovedAtPeer(keyHash, timestamp, wasHeld);
         Entry shown = map.live(keyHash, now.nanos());
         if (shown != null && !shown.isStrong()) {
             List<Entry> versions = map.siblings(map.keyAt(shown.address()), now.nanos());
