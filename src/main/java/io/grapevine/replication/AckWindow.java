@@ -50,6 +50,7 @@ public final class AckWindow {
         }
         Share last = shares.peekLast();
         if (last == null || last.reply != reply) {
+            removeDone(now);
             last = new Share(reply, now.nanos());
             shares.add(last);
         }
@@ -57,8 +58,13 @@ public final class AckWindow {
         usedBytes += CHANGE_BYTES + entryBytes;
     }
 
-    /** To be called after each input, because it also removes the writes whose replies wait no more. */
+    /** To be called after each input, because it also times the writes whose replies wait no more. */
     public boolean isFull(Now now) {
+        removeDone(now);
+        return usedBytes >= limitBytes;
+    }
+
+    private void removeDone(Now now) {
         while (!shares.isEmpty() && shares.element().reply.isDone()) {
             Share done = shares.remove();
             if (now.nanos() - done.sinceNanos > TARGET_NANOS) {
@@ -69,6 +75,5 @@ public final class AckWindow {
             }
             usedBytes -= done.bytes;
         }
-        return usedBytes >= limitBytes;
     }
 }

@@ -22,8 +22,11 @@ final class SimulatedNodesTest {
 
     @Test
     void theirSettingsAreThoseOfTheDefaultConfig() {
-        NodeConfig config =
-                NodeConfig.builder("node").cluster(SimulatedNodes.CLUSTER).build();
+        // With a fixed port, a founder would first listen for its former peers. MembershipOperatorLaws covers that.
+        NodeConfig config = NodeConfig.builder("node")
+                .cluster(SimulatedNodes.CLUSTER)
+                .gossip("10.0.0.1", 0)
+                .build();
         Address address = new Address("10.0.0.1", 7946);
         NodeSettings simulated =
                 SimulatedNodes.settings("node", address, config.cache().maxBytes());
