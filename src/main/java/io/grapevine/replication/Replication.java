@@ -294,6 +294,9 @@ public final class Replication {
     public void decideDeferredConflicts(Now now) {
         if (deltaReceiver.defersConflicts() && readiness.hasStarted(now)) {
             deltaReceiver.decideConflicts(now);
+            if (map.counts().liveBytes() > settings.hardLimitBytes()) {
+                enforceLimits(now);
+            }
         }
     }
 

@@ -47,6 +47,7 @@ final class ChaosLaws {
         "57, expired entries were freed one after the other for 2 s and the judge took that for a lasting difference",
         "71, a node full of entries that were dead elsewhere had no memory for live ones and never learned what was dead",
         "110, a local put evicted the shared entry of its key and the judge had not counted that eviction yet",
+        "136, deferred conflicts took a node past its hard limit until its next input",
         "149, the judge counted expired entries among the visible ones while the nodes were freeing them",
         "254, an entry that was touched while another node streamed it counted as dead there",
         "1122, local entries took a node past its hard limit until its next input",
