@@ -56,7 +56,7 @@ final class RedisLoop {
         this.context = new LoopContext(loop, service, settings, shared.counters());
         this.shared = shared;
         this.writes = new WriteBatcher<>(service.cache(), e -> context.reportFailure("a write", e));
-        this.scheduler = new WriteScheduler(service.cache().driver());
+        this.scheduler = new WriteScheduler(service.cache());
         this.readAhead = new ReadAhead(service.cache());
         this.gate = AllCommands.behindGate(context, shared, buffers.reply());
         shared.activity().add(context.counts());

@@ -1,5 +1,6 @@
 package io.grapevine.cache.eventloop;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.WritePressure;
 import java.util.Comparator;
@@ -55,6 +56,7 @@ public final class WriteScheduler {
 
     private final NodeDriver driver;
     private final WritePressure pressure;
+    private final boolean syncsWrites;
     private final Queue singles = new Queue();
     private final Queue bulk = new Queue();
     /** How many more bytes the bulk writes have had than the single ones, since both queues began to wait. */
@@ -68,14 +70,15 @@ public final class WriteScheduler {
 
     private boolean isScheduled;
 
-    public WriteScheduler(NodeDriver driver) {
-        this.driver = driver;
+    public WriteScheduler(ByteKeyCache cache) {
+        this.driver = cache.driver();
+        this.syncsWrites = cache.router().gate().syncsWrites();
         this.pressure = WritePressure.of(driver);
     }
 
     /** Whether a write may run now, without being {@linkplain #add added}. */
     public boolean isOpen() {
-        return isEmpty() && pressure.delayNanos() == 0;
+        return isEmpty() && delayNanos() == 0;
     }
 
     /** Runs a write in a later iteration of the event loop, when it is its turn. */
@@ -142,8 +145,13 @@ public final class WriteScheduler {
         }
     }
 
+    /** Writes that do not wait for their own acknowledgements do not wait for those of others. */
+    private long delayNanos() {
+        return syncsWrites ? pressure.delayNanos() : driver.writeDelayNanos();
+    }
+
     private boolean mayRun(long nanos) {
-        long delayNanos = pressure.delayNanos();
+        long delayNanos = delayNanos();
         if (delayNanos > 0 && roundBytes <= 0 && nanos - pausedSinceNanos >= delayNanos) {
             roundBytes = ROUND_BYTES;
         }

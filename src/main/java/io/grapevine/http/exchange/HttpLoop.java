@@ -64,7 +64,7 @@ public final class HttpLoop {
         this.service = service;
         // A write without a result runs again on its own, and its failure is reported then.
         this.writes = new WriteBatcher<>(service.cache(), failure -> {});
-        this.scheduler = new WriteScheduler(service.cache().driver());
+        this.scheduler = new WriteScheduler(service.cache());
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings);

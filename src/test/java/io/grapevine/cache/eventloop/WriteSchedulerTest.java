@@ -28,7 +28,7 @@ final class WriteSchedulerTest {
     private final AtomicLong nanos = new AtomicLong(5_000 * MILLI);
     private final NodeDriver driver = SilentPeer.startNode(nanos);
     private final Cache cache = new Cache(driver, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
-    private final WriteScheduler scheduler = new WriteScheduler(driver);
+    private final WriteScheduler scheduler = new WriteScheduler(ByteKeyCache.of(cache));
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<String> ran = new ArrayList<>();
 

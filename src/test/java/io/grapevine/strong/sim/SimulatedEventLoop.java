@@ -1,7 +1,7 @@
 package io.grapevine.strong.sim;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.eventloop.WriteScheduler;
-import io.grapevine.driver.NodeDriver;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -47,9 +47,9 @@ final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements
     }
 
     /** The scheduler that all requests of this loop share. */
-    WriteScheduler scheduler(NodeDriver driver) {
+    WriteScheduler scheduler(ByteKeyCache cache) {
         if (scheduler == null) {
-            scheduler = new WriteScheduler(driver);
+            scheduler = new WriteScheduler(cache);
         }
         return scheduler;
     }

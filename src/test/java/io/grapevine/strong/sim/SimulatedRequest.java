@@ -35,7 +35,7 @@ final class SimulatedRequest {
     /** Runs the handler when the node has a lease, or expects none. A write may also have to wait for its turn. */
     void begin(boolean isWrite, Runnable handler) {
         admit(isWrite, () -> {
-            if (isWrite && !loop.scheduler(driver).isOpen()) {
+            if (isWrite && !loop.scheduler(cache).isOpen()) {
                 takeTurn(Kind.SINGLE, 0, handler);
             } else {
                 wait.run(handler);
@@ -49,7 +49,7 @@ final class SimulatedRequest {
     }
 
     private void takeTurn(Kind kind, int bodyBytes, Runnable handler) {
-        loop.scheduler(driver).add(loop, new WriteScheduler.Flow(), kind, bodyBytes, () -> wait.run(handler));
+        loop.scheduler(cache).add(loop, new WriteScheduler.Flow(), kind, bodyBytes, () -> wait.run(handler));
     }
 
     private void admit(boolean isWrite, Runnable step) {
