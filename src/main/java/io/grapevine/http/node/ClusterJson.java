@@ -37,7 +37,8 @@ final class ClusterJson {
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
             Staleness staleness, boolean syncsWrites, boolean refusesWhenStale, RosterReport roster,
             List<String> slowNames, Collection<JsonText.Content> fieldsOfParts) {
-        return JsonText.write(1_024, json -> {
+        // The generator hands a small view over in one piece, so a buffer that starts empty gets its exact size.
+        return JsonText.write(0, json -> {
             json.writeStartObject();
             writeSelf(json, view, staleness, syncsWrites, refusesWhenStale);
             Map<Origin, ReplicationLag> lags = new HashMap<>();
