@@ -38,6 +38,8 @@ final class DeltaStories {
     static void calm(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         SimulatedCluster cluster = Stage.formed(seed, 2 + random.nextInt(3));
+        // Changes that replies wait for leave at once, so they would not meet in a queue.
+        cluster.syncWrites = false;
         // Datagrams that overtake several others count as lost.
         cluster.minDelay = cluster.maxDelay;
         cluster.run(5 * SECOND);
@@ -108,6 +110,8 @@ final class DeltaStories {
     /** Writes that are much faster than a slow network path. */
     static void flood(long seed) {
         SimulatedCluster cluster = Stage.formed(seed, 2);
+        // Writes whose replies wait would be held back long before the queue is full.
+        cluster.syncWrites = false;
         cluster.minDelay = 90 * MILLI;
         cluster.maxDelay = 100 * MILLI;
         Member writer = cluster.members.get(0);

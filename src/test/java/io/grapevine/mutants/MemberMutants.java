@@ -15,11 +15,13 @@ final class MemberMutants {
     static List<Mutant> all() {
         return List.of(
                 Mutant.of("neither dead members nor silent seeds are contacted again", Nets.HEALED, "not found again")
+                        .edit("membership/RestartWatch.java", "outbox.ping(member, outbox.nextSequence());", "")
                         .edit("membership/DeadMembers.java", "                outbox.ping(member, outbox.nextSequence());\n", "")
                         .edit(SEEDS, "        outbox.sendRecordAndPing(address, self.record(), sequence);",
                                 "        if (!Deadlines.isDue(nowNanos, seed.slowNanos)) {\n"
                                         + "            outbox.sendRecordAndPing(address, self.record(), sequence);\n        }"),
                 Mutant.of("dead members are not contacted if the other side has no seed", Nets.HEALED, "not found again").from(2)
+                        .edit("membership/RestartWatch.java", "outbox.ping(member, outbox.nextSequence());", "")
                         .edit("membership/DeadMembers.java", "                outbox.ping(member, outbox.nextSequence());\n", ""),
                 Mutant.of("members do not refute suspicions", Nets.FLAKY, "held dead", "false death", "suspect for long")
                         .edit("membership/LocalMember.java", "        if (!Precedence.overrides(record, heard)\n",

@@ -150,6 +150,8 @@ final class SessionLaws {
         running = seed;
         SplittableRandom random = new SplittableRandom(seed);
         cluster = new SimulatedCluster(seed);
+        // With leases, the nodes would be so current that a session has little left to do.
+        cluster.syncWrites = false;
         cluster.wallOffsetMillis = name -> name.hashCode() % 40;
         cluster.start(3 + (int) (seed % 3));
         cluster.await("ready", 60 * SECOND, cluster::allReady);
