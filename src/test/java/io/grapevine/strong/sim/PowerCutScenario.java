@@ -76,7 +76,14 @@ final class PowerCutScenario {
 
     @Test
     void anOrderlyStopDoesNotVouchForTheNextRunOfARelaxedVoter() {
-        simulate(run -> {
+        // With some seeds, the second run writes a checkpoint for another reason.
+        for (long seed = 1; seed <= 6; seed++) {
+            stopAndCutPowerOfRelaxedVoter(seed);
+        }
+    }
+
+    private static void stopAndCutPowerOfRelaxedVoter(long seed) {
+        simulate(seed, run -> {
             Machine relaxed = others(run, run.leader().machine()).get(0);
             relaxed.isLogRelaxed = true;
             NodeProcess first = Objects.requireNonNull(relaxed.process());
