@@ -146,7 +146,7 @@ public final class SparedEntries {
         return undelivered.backlogBytes(now);
     }
 
-    /** How long to delay answers to writes, because what cannot be evicted yet fills a cache that is nearly full. */
+    /** How long to delay writes, because what cannot be evicted yet fills a cache that is nearly full. */
     public long writeDelayNanos(Now now) {
         return map.counts().liveBytes() < settings.nearlyFullBytes() ? 0 : undelivered.writeDelayNanos(now);
     }

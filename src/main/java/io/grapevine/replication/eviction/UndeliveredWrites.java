@@ -104,7 +104,7 @@ final class UndeliveredWrites {
         return entry.number() >= firstUnacknowledged && entry.origin().equals(map.self());
     }
 
-    /** How long to delay answers to writes, so that the backlog stays a small part of the cache. */
+    /** How long to delay writes, so that the backlog stays a small part of the cache. */
     long writeDelayNanos(Now now) {
         if (steps.size() <= FREE_BACKLOG_STEPS) {
             return 0;

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DeltaQueue {
 
-    /** Changes that wait for one peer. Past it, they are dropped and counted, and an exchange brings them. Answers to writes wait long before. */
+    /** Changes that wait for one peer. Past it, they are dropped and counted, and an exchange brings them. Writes are delayed long before. */
     public static final int MAX_QUEUED_BYTES = 8 << 20;
     /** The smallest backlog that goes over TCP, and the longest frame, both in datagrams' worth of bytes. */
     private static final int MIN_STREAMED_DATAGRAMS = 3;
