@@ -8,7 +8,8 @@ record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere see
         SentinelsAgree sentinels, RenewalsHold renewals, LibrariesEverywhere libraries, RestoredKeys restored,
         SideEffectsOnce sideEffects,
         NothingReturns nothingReturns, LaterWritesStay laterWrites, FeedsComplete feeds, SerialResults races,
-        StaleNodesSaySo staleNodes, RetriesAreSafe retries, OneMajority majorities, UnmarkedIsCurrent unmarked) {
+        StaleNodesSaySo staleNodes, RetriesAreSafe retries, OneMajority majorities, UnmarkedIsCurrent unmarked,
+        FewOnStandby standby) {
 
     static Judges with(Troubles troubles) {
         return new Judges(new OwnAnswers(), new NobodyWaits(troubles), new SeenEverywhere(troubles), new NothingUndone(troubles), new WholeSteps(troubles),
@@ -17,14 +18,14 @@ record Judges(OwnAnswers ownAnswers, NobodyWaits nobodyWaits, SeenEverywhere see
                 new RestoredKeys(troubles), new SideEffectsOnce(troubles), new NothingReturns(troubles),
                 new LaterWritesStay(troubles), new FeedsComplete(troubles), new SerialResults(troubles),
                 new StaleNodesSaySo(troubles), new RetriesAreSafe(troubles), new OneMajority(troubles),
-                new UnmarkedIsCurrent(troubles));
+                new UnmarkedIsCurrent(troubles), new FewOnStandby());
     }
 
     List<Verdict> verdicts() {
         return List.of(ownAnswers, nobodyWaits, seenEverywhere, nothingUndone, wholeSteps, jobs, jobsOnce, messages, oneOrder, oneHolder, copies, equalNodes, sentinels,
                 renewals, libraries, restored, sideEffects, nothingReturns, laterWrites, feeds, races, staleNodes,
                 retries,
-                majorities, unmarked)
+                majorities, unmarked, standby)
                 .stream().map(Judge::verdict).toList();
     }
 

@@ -89,6 +89,7 @@ final class NodeWatch implements Runnable {
             onView(view, now);
             judges.staleNodes().onView(node, view, now);
             judges.unmarked().onView(node, view, now);
+            judges.standby().onView(node, view, now);
             judges.sentinels().onView(node, view);
             goodNanos = asked;
             viewedNanos = asked;
