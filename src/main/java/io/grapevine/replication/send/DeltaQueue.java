@@ -47,6 +47,8 @@ public final class DeltaQueue {
     static final long SPACING_NANOS = 1_000_000L;
     /** If the round trip is longer than this, full datagrams leave without this delay. */
     private static final long MAX_SPACED_NANOS = 10_000_000L;
+    /** The longest time for which long entries wait to share a frame. */
+    private static final long MAX_CORK_NANOS = 10_000_000L;
     /**
      * What a relay has to hand on waits no longer than this for an acknowledgement of what was sent before, which comes from afar.
      */
@@ -296,11 +298,28 @@ public final class DeltaQueue {
         if (filler.partCount() > 0) {
             return inFlightDatagrams < window.allowed();
         }
-        if (buffer.isEmpty()) {
+        if (buffer.isEmpty() || isCorked(now)) {
             return false;
         }
         return inFlightDatagrams < window.allowed()
                 && (inFlight.isEmpty() || isOverdue || fillsDatagram() && isTimely(now) || isGroupDue(now));
+    }
+
+    /** All frames that are due leave at one moment. */
+    private boolean isCorked(Now now) {
+        return mayCork() && now.nanos() != lastSentNanos && now.nanos() - corkedUntilNanos() < 0;
+    }
+
+    private boolean mayCork() {
+        return !isOverdue && buffer.hasLongEntries() && !streamWindow.isEmpty();
+    }
+
+    /**
+     * Long entries that would only queue behind earlier frames wait here instead, and share a frame, as with TCP's
+     * autocorking. Without a queue they leave at once, however long the link is.
+     */
+    private long corkedUntilNanos() {
+        return lastSentNanos + Math.min(MAX_CORK_NANOS, delay.queuedNanos() / 2);
     }
 
     private boolean isGroupDue(Now now) {
@@ -592,7 +611,8 @@ public final class DeltaQueue {
         boolean waits = !buffer.isEmpty() && !isOverdue && inFlightDatagrams < window.allowed();
         long next = timeoutAtNanos();
         if (waits && streamWindow.hasRoom() && isAwaited()) {
-            next = Deadlines.earlier(next, groupCommit.dueNanos());
+            long dueNanos = groupCommit.dueNanos();
+            next = Deadlines.earlier(next, mayCork() ? Deadlines.later(dueNanos, corkedUntilNanos()) : dueNanos);
         }
         return waits ? Deadlines.earlier(next, overdueAtNanos()) : next;
     }

@@ -30,6 +30,8 @@ final class QueueDelay {
     /** When changes were last acknowledged, and how long they had taken. */
     private long arrivedNanos;
     private long tookNanos;
+    /** How much longer than the base delay that last delta took. */
+    private long queuedNanos;
     /** How long the peer takes for each change; 0 until that is known. */
     private double changeNanos;
     /** The changes since {@link #windowSinceNanos}; negative while they are not counted. */
@@ -46,6 +48,7 @@ final class QueueDelay {
     void onArrival(Now now, int changes, long writtenNanos, long sentNanos, boolean wasAlone) {
         boolean stoodStill = now.nanos() - arrivedNanos > STILL_NANOS;
         base.onArrival(now, now.nanos() - sentNanos, wasAlone);
+        queuedNanos = now.nanos() - sentNanos - base.nanos();
         arrivedNanos = now.nanos();
         tookNanos = now.nanos() - writtenNanos;
         if (keepsUp()) {
@@ -57,6 +60,11 @@ final class QueueDelay {
             windowChanges += changes;
             measure(now.nanos() - windowSinceNanos);
         }
+    }
+
+    /** For how long the last acknowledged delta has waited behind others, on the link or at the peer. */
+    long queuedNanos() {
+        return queuedNanos;
     }
 
     private boolean keepsUp() {

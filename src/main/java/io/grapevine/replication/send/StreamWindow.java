@@ -68,6 +68,10 @@ public final class StreamWindow {
         return inFlightBytes == 0 || inFlightBytes + frameBytes() <= size();
     }
 
+    boolean isEmpty() {
+        return inFlightBytes == 0;
+    }
+
     /** How long the entries in flight may take to cross the link. */
     long transferNanos() {
         return inFlightBytes * TRANSFER_NANOS_PER_BYTE;

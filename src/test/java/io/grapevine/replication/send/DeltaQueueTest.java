@@ -104,6 +104,49 @@ final class DeltaQueueTest {
         next(NOW.plusNanos(3));
     }
 
+    @Test
+    void longEntriesWaitForHalfTheQueueingDelay() {
+        sendFrameAfterRoundTrips(MILLI, 9 * MILLI);
+        offerLong("first");
+        assertThat(deltaQueue.next(NOW.plusNanos(4 * MILLI - 1), true)).isNull();
+        offerLong("meanwhile");
+        assertThat(nextFrame(NOW.plusNanos(4 * MILLI)).items()).hasSize(2);
+    }
+
+    @Test
+    void allFramesThatHaveWaitedLeaveTogether() {
+        sendFrameAfterRoundTrips(MILLI, 9 * MILLI);
+        for (int i = 0; i < 12; i++) {
+            offerLong("key" + i);
+        }
+        assertThat(nextFrame(NOW.plusNanos(4 * MILLI)).items()).hasSize(11);
+        assertThat(nextFrame(NOW.plusNanos(4 * MILLI)).items()).hasSize(1);
+    }
+
+    @Test
+    void onALongLinkWithoutAQueueALongEntryLeavesAtOnce() {
+        sendFrameAfterRoundTrips(100 * MILLI, 100 * MILLI);
+        offerLong("first");
+        assertThat(nextFrame(NOW.plusNanos(1)).items()).hasSize(1);
+    }
+
+    private void sendFrameAfterRoundTrips(long... roundTripsNanos) {
+        for (long nanos : roundTripsNanos) {
+            offer(side.put("measured", "1"));
+            deltaQueue.onAck(NOW, ack(next(NOW.plusNanos(-nanos))));
+        }
+        offerLong("in flight");
+        nextFrame(NOW);
+    }
+
+    private void offerLong(String key) {
+        offer(side.put(key, "v".repeat(20_000)));
+    }
+
+    private Delta nextFrame(Now now) {
+        return requireNonNull(deltaQueue.next(now, true), "nothing to send");
+    }
+
     private void inFlightOverARoadOf(long roundTripNanos) {
         offer(side.put("measured", "1"));
         deltaQueue.onAck(NOW, ack(next(NOW.plusNanos(-roundTripNanos))));
