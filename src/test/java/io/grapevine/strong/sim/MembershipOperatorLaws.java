@@ -23,6 +23,12 @@ final class MembershipOperatorLaws {
         }
     }
 
+    /** All five nodes stop, and only the two that are no seeds return. */
+    @Test
+    void survivorsWithoutASeedRecoverTogether() {
+        holds(42_100_171, MembershipOperator::run);
+    }
+
     static void holds(long seed, Consumer<Simulator> steps) {
         Result result = StrongSimulation.run(seed, steps);
         if (result.violation() != null) {
