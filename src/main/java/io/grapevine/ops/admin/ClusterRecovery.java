@@ -88,7 +88,7 @@ final class ClusterRecovery {
         }
         if (!checks.silent().isEmpty()) {
             throw unavailable("no answer from " + String.join(", ", checks.silent()) + ", although not marked dead"
-                    + " yet. Nothing was changed; try again in a few seconds, or stop what still runs there");
+                    + " yet. They may only be slow, so nothing was changed; try again in a few seconds");
         }
         checks.replies().forEach((member, reply) -> {
             List<String> alive = JsonLists.texts(reply.body(), "living").stream()
