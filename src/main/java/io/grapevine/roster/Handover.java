@@ -111,6 +111,11 @@ final class Handover {
                                 peer -> !hasConfirmed(peer) && (peer.state() == MemberState.ALIVE || !isAnyConfirmed));
     }
 
+    /** Whether the entries would be lost with this node, unless a seat that is down comes back to take them. */
+    boolean awaitsRestart() {
+        return !gossip.hasDisk() && map.counts().visible() > 0 && !lackingNames().isEmpty();
+    }
+
     /** The seats that may run on without this node's data; none if a successor has it, or if all nodes stop. */
     List<String> lackingNames() {
         return successors().stream().anyMatch(this::hasConfirmed)

@@ -177,10 +177,11 @@ public final class RosterKeeper {
 
     /** Lets the nodes that stay fetch this node's data. To be called until it returns true. */
     public boolean tryHandOver(Now now) {
-        if (needsHandover()) {
-            handover.ask(now);
+        if (!needsHandover()) {
+            return true;
         }
-        return !awaitsHandover();
+        handover.ask(now);
+        return !handover.isPending() && !handover.awaitsRestart();
     }
 
     /** Hands over this node's vote, after its data. To be called until it returns true, and then the node leaves. */

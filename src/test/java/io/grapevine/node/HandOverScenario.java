@@ -12,7 +12,9 @@ import io.grapevine.roster.Row;
 import io.grapevine.testkit.Slow;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -148,13 +150,44 @@ final class HandOverScenario {
         cluster.run(20 * SECOND);
         List<Member> stopping = nodes.subList(1, 3);
         stopping.forEach(member -> member.input(Node::drain));
-        cluster.run(100 * MILLI);
-        stopping.forEach(member -> handOver(member, SECOND));
+        assertThat(handOverTogether(stopping, DRAIN)).isFalse();
         stopping.forEach(Member::leave);
         cluster.run(SECOND);
         for (Member member : stopping) {
             assertThat(lost(member)).singleElement().asString().contains("(n0)", "600 entries", "keeps its vote");
         }
+    }
+
+    @Test
+    void nodesThatStopTogetherWaitForTheRestartOfTheOneThatStays() {
+        List<Member> nodes = ready(3);
+        write(nodes.get(1));
+        nodes.get(0).crash();
+        cluster.run(10 * SECOND);
+        List<Member> stopping = nodes.subList(1, 3);
+        stopping.forEach(member -> member.input(Node::drain));
+        assertThat(handOverTogether(stopping, 2 * SECOND)).isFalse();
+        Member restarted = cluster.restart(nodes.get(0));
+        assertThat(handOverTogether(stopping, DRAIN - 2 * SECOND)).isTrue();
+        stopping.forEach(Member::leave);
+        assertThat(held(restarted)).isEqualTo(WRITES);
+        stopping.forEach(member -> assertThat(lost(member)).isEmpty());
+    }
+
+    /** Returns whether all were done within the limit. */
+    private boolean handOverTogether(List<Member> members, long limitNanos) {
+        Set<Member> waiting = new LinkedHashSet<>(members);
+        for (long passed = 0; passed < limitNanos && !waiting.isEmpty(); passed += 10 * MILLI) {
+            cluster.run(10 * MILLI);
+            for (Member member : List.copyOf(waiting)) {
+                member.input((node, now) -> {
+                    if (node.tryHandOver(now)) {
+                        waiting.remove(member);
+                    }
+                });
+            }
+        }
+        return waiting.isEmpty();
     }
 
     /** The writer's digest then never equals that of the stopping node. */
