@@ -1,5 +1,6 @@
 package io.grapevine.replication.send;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.replication.common.ReplicationCounters;
 import io.grapevine.replication.common.ReplicationSettings;
@@ -22,6 +23,9 @@ public final class PeerDelays {
     private static final long SAMPLE_NANOS = 10_000_000L;
     /** A pause of this node adds no more than this to the lateness of its peers. */
     private static final long MAX_SAMPLE_NANOS = 50_000_000L;
+
+    /** The delays of a new peer do not count for this long, because a cold JVM is slow. */
+    private static final long COLD_NANOS = 15_000_000_000L;
 
     /** How long a change may take without any load. */
     private static final long ALLOWED_NANOS = 10_000_000L;
@@ -88,7 +92,11 @@ public final class PeerDelays {
         peers.forEach(peer -> peer.waitNanos = measureWait(now, peer));
         long allowedNanos = ALLOWED_NANOS + (long) loadNanos + 2 * medianWaitNanos();
         for (PeerState peer : peers) {
-            long addedNanos = peer.waitNanos > allowedNanos ? Math.min(passedNanos, MAX_SAMPLE_NANOS) : 0;
+            if (!peer.isLoading) {
+                peer.warmSinceNanos = Deadlines.earlier(peer.warmSinceNanos, now.nanos() + COLD_NANOS);
+            }
+            boolean isLate = peer.waitNanos > allowedNanos && Deadlines.isDue(now.nanos(), peer.warmSinceNanos);
+            long addedNanos = isLate ? Math.min(passedNanos, MAX_SAMPLE_NANOS) : 0;
             peer.lateNanos = Math.min(MAX_LATE_NANOS, peer.lateNanos * kept + (double) addedNanos);
         }
         return true;

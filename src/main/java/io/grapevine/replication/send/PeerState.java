@@ -39,6 +39,8 @@ public final class PeerState {
     /** For how long the peer has delayed writes lately, and whether that makes it slow. */
     double lateNanos;
     boolean isSlow;
+    /** When {@link PeerDelays} begins to count its delays; {@code NEVER} until it has loaded its data. */
+    long warmSinceNanos = Deadlines.NEVER;
     /** Whether writes skip the peer however well it keeps up ({@link ReplyWaits#leaveOut}). */
     boolean isLeftOut;
     /** Whether the peer has announced the end of its process. */

@@ -167,6 +167,22 @@ final class StandbyScenario {
         });
     }
 
+    /** With few writes, the delays of the warm-up would otherwise be remembered for minutes. */
+    @Test
+    void aNodeThatWasSlowOnlyWhileItWasColdStays() {
+        with(3, run -> {
+            run.operator.restart(run.machine(SLOW), true, SECOND);
+            run.cause(Fault.CPU_QUOTA, run.machine(SLOW));
+            run.run(15);
+            run.faults.heal();
+            run.meanGapNanos = 2 * SECOND;
+            for (int second = 0; second < 45; second++) {
+                run.run(1);
+                assertThat(run.phase(SLOW)).isEqualTo(Phase.SERVING);
+            }
+        });
+    }
+
     @Test
     void aNodeStaysByDefault() {
         SlowMemberRun.with(3, deployment -> {}, run -> {
