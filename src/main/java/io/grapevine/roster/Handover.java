@@ -113,7 +113,9 @@ final class Handover {
 
     /** Whether the entries would be lost with this node, unless a seat that is down comes back to take them. */
     boolean awaitsRestart() {
-        return !gossip.hasDisk() && map.counts().visible() > 0 && !lackingNames().isEmpty();
+        return !gossip.hasDisk()
+                && map.counts().visible() > 0
+                && !lackingNames().isEmpty();
     }
 
     /** The seats that may run on without this node's data; none if a successor has it, or if all nodes stop. */

@@ -210,7 +210,8 @@ final class MembershipOperator {
 
     /** Follows the runbook if the plan of {@code recover} lists a running node, which has no running seed. */
     private void reseedSurvivors() {
-        List<Machine> survivors = servers.stream().filter(deployment.running()::contains).toList();
+        List<Machine> survivors =
+                servers.stream().filter(deployment.running()::contains).toList();
         if (run.wouldGiveUpAnyOf(survivors) && survivors.stream().noneMatch(deployment.cluster.seeds::contains)) {
             deployment.note("makes " + survivors + " the seeds");
             deployment.cluster.seeds = survivors;

@@ -15,8 +15,8 @@ final class FewOnStandbyTest {
 
     /** Shows the judge one view a second, in which the node is on standby beside a healthy peer and a third node. */
     private void watch(int fromSecond, int toSecond, String third) throws IOException {
-        String members = "[{'name':'a','state':'alive','standby':true},{'name':'b','state':'alive'},{'name':'c',"
-                + third + "}]";
+        String members =
+                "[{'name':'a','state':'alive','standby':true},{'name':'b','state':'alive'},{'name':'c'," + third + "}]";
         Object view = Json.parse(("{'self':{},'members':" + members + "}").replace('\'', '"'));
         for (int second = fromSecond; second < toSecond; second++) {
             judge.onView(NODE, view, second * SECOND);
