@@ -82,14 +82,10 @@ public final class RttEstimator {
         return all == null ? GUESSED_TIMEOUT_NANOS : all.usualNanos();
     }
 
-    /**
-     * After this time an answer counts as lost. The margin grows with the round trip: a long link has almost no
-     * variance, and there a spurious timeout delays the writes by several round trips.
-     */
+    /** After this time an answer counts as lost. */
     public long timeoutNanos() {
         long usual = usualNanos();
-        long margin = Math.max(GRANULARITY_NANOS, smoothedNanos / 2);
-        long late = smoothedNanos == 0 ? usual : Math.max(usual, smoothedNanos + margin);
+        long late = smoothedNanos == 0 ? usual : Math.max(usual, smoothedNanos + GRANULARITY_NANOS);
         return Math.min(MAX_TIMEOUT_NANOS, Math.max(Math.max(MIN_TIMEOUT_NANOS, lateNanos), late));
     }
 }

@@ -29,7 +29,7 @@ final class RttEstimatorTest {
             far.measure(100 * MILLI);
         }
         assertThat(near.usualNanos()).isBetween(MILLI, 2 * MILLI);
-        assertThat(far.timeoutNanos()).isBetween(100 * MILLI, 150 * MILLI);
+        assertThat(far.timeoutNanos()).isBetween(100 * MILLI, 120 * MILLI);
         assertThat(all.timeoutNanos()).as("enough for the farther").isGreaterThan(100 * MILLI);
     }
 
@@ -37,14 +37,6 @@ final class RttEstimatorTest {
     void anAnswerAfterMinutesDoesNotCauseATimeoutOfMinutes() {
         far.measure(600_000 * MILLI);
         assertThat(far.timeoutNanos()).isEqualTo(RttEstimator.MAX_TIMEOUT_NANOS);
-    }
-
-    @Test
-    void aShortPauseOfADistantPeerIsNoTimeout() {
-        for (int i = 0; i < 100; i++) {
-            far.measure(100 * MILLI);
-        }
-        assertThat(far.timeoutNanos()).isGreaterThan(130 * MILLI);
     }
 
     @Test
