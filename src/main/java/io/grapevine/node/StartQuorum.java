@@ -99,6 +99,7 @@ final class StartQuorum {
         if (over || !membership.connected()) {
             return null;
         }
+        listensUntilNanos = Deadlines.earlier(listensUntilNanos, now.nanos() + LISTEN_NANOS);
         List<Address> stalled = probes.probe(now, membership.silentLocalSeeds(now));
         List<MemberRecord> peers = membership.peers();
         if (peers.stream().anyMatch(MemberRecord::ready)) {
@@ -136,13 +137,9 @@ final class StartQuorum {
         return "starting: " + text;
     }
 
-    /** A node that is its only seed cannot look for the cluster of its earlier run, so that has to find the node. */
+    /** If all seeds have restarted, they cannot look for the members that run on, so those have to find them. */
     private boolean mayBeFound(Now now) {
-        if (!hasFixedPort || !membership.seedsAreOnlySelf() || roster.current().isFounded()) {
-            return false;
-        }
-        listensUntilNanos = Deadlines.earlier(listensUntilNanos, now.nanos() + LISTEN_NANOS);
-        return !Deadlines.isDue(now.nanos(), listensUntilNanos);
+        return hasFixedPort && !roster.current().isFounded() && !Deadlines.isDue(now.nanos(), listensUntilNanos);
     }
 
     /** Whether the node founds a cluster in a moment, unless an existing one finds it. */

@@ -227,7 +227,7 @@ final class MembershipOperator {
         switch (simulator.random.nextInt(one.hasDisk ? 4 : 2)) {
             case 0 -> {
                 if (!deployment.cluster.isStatefulSet) {
-                    stops.restartOnlySeed(one, simulator.chance(0.5), simulator.duration(MILLI, 40 * SECOND));
+                    stops.restartAllSeeds(List.of(one), simulator.chance(0.5), simulator.duration(MILLI, 40 * SECOND));
                 }
             }
             case 1 -> stops.stopBesideLaggard(servers, one, simulator.duration(500 * MILLI, 30 * SECOND));

@@ -29,6 +29,12 @@ final class MembershipOperatorLaws {
         holds(42_100_171, MembershipOperator::run);
     }
 
+    /** All seeds restart without disks, while another node runs on. */
+    @Test
+    void seedsDoNotFoundASecondCluster() {
+        holds(42_200_103, MembershipOperator::run);
+    }
+
     static void holds(long seed, Consumer<Simulator> steps) {
         Result result = StrongSimulation.run(seed, steps);
         if (result.violation() != null) {

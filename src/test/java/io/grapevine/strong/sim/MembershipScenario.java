@@ -97,14 +97,22 @@ final class MembershipScenario {
 
     // ---- stops
 
-    @ParameterizedTest(name = "orderly: {0}, down for {1} s")
-    @CsvSource({"true, 0", "false, 0", "true, 12", "false, 100"})
-    void theOnlySeedIsFoundBeforeItFounds(boolean isOrderly, int downSeconds) {
-        inCluster(
-                Layout.HOSTS,
-                3,
-                false,
-                run -> new StopEpisodes(run).restartOnlySeed(machine(run, 0), isOrderly, downSeconds * SECOND));
+    @ParameterizedTest(name = "{0} of {1} nodes, orderly: {2}, down for {3} s")
+    @CsvSource({
+        "1, 3, true, 0",
+        "1, 3, false, 0",
+        "1, 3, true, 12",
+        "1, 3, false, 100",
+        "2, 3, false, 0",
+        "2, 3, true, 12",
+        "2, 5, false, 100",
+        "3, 4, false, 20"
+    })
+    void restartedSeedsAreFoundBeforeTheyFound(int seedCount, int size, boolean isOrderly, int downSeconds) {
+        inCluster(Layout.HOSTS, size, false, run -> {
+            List<Machine> seeds = List.copyOf(run.deployment.cluster.machines.subList(0, seedCount));
+            new StopEpisodes(run).restartAllSeeds(seeds, isOrderly, downSeconds * SECOND);
+        });
     }
 
     @ParameterizedTest(name = "disks: {0}, lag of {1} s")

@@ -26,25 +26,23 @@ final class StopEpisodes {
         this.simulator = run.simulator;
     }
 
-    /** The only seed restarts empty, on a sound network. */
-    void restartOnlySeed(Machine seed, boolean isOrderly, long downNanos) {
-        List<Machine> seeds = deployment.cluster.seeds;
-        deployment.note("makes " + seed + " the only seed");
-        deployment.setSeeds(List.of(seed));
-        run.pass(simulator.duration(SECOND, 15 * SECOND));
-        run.promise(seed, newKey("session"));
-        if (isOrderly) {
-            run.stop(List.of(seed));
-        } else {
-            run.crash(List.of(seed));
-        }
-        if (seed.hasDisk) {
-            run.loseVolume(seed);
-        }
-        run.pass(downNanos);
-        run.start(List.of(seed));
-        finish();
+    /** These servers become the only seeds, and restart empty together, on a sound network. */
+    void restartAllSeeds(List<Machine> seeds, boolean isOrderly, long downNanos) {
+        List<Machine> usualSeeds = deployment.cluster.seeds;
+        deployment.note("makes " + seeds + " the only seeds");
         deployment.setSeeds(seeds);
+        run.pass(simulator.duration(SECOND, 15 * SECOND));
+        run.promise(seeds.get(0), newKey("session"));
+        if (isOrderly) {
+            run.stop(seeds);
+        } else {
+            run.crash(seeds);
+        }
+        seeds.stream().filter(seed -> seed.hasDisk).forEach(run::loseVolume);
+        run.pass(downNanos);
+        run.start(seeds);
+        finish();
+        deployment.setSeeds(usualSeeds);
     }
 
     /**
