@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.base.Now;
 import io.grapevine.replication.send.PendingReply;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class AckWindowTest {
@@ -34,10 +35,20 @@ final class AckWindowTest {
         return count;
     }
 
+    private int[] sizes(int rounds, long tookMillis) {
+        return IntStream.range(0, rounds).map(round -> fill(0, tookMillis)).toArray();
+    }
+
     @Test
     void growsWhileThePeersAreQuickAndShrinksWhenTheyAreSlow() {
-        assertThat(new int[] {fill(0, 5), fill(0, 5), fill(0, 5), fill(0, 5), fill(0, 300), fill(0, 300), fill(0, 5)})
-                .containsExactly(512, 1_024, 2_048, 4_096, 4_096, 512, 512);
+        assertThat(sizes(8, 5)).containsExactly(64, 128, 256, 512, 1_024, 2_048, 4_096, 4_096);
+        assertThat(sizes(3, 100)).containsExactly(4_096, 512, 512);
+        assertThat(sizes(3, 300)).containsExactly(512, 64, 64);
+    }
+
+    @Test
+    void growsEnoughForADistantPeer() {
+        assertThat(sizes(5, 200)).containsExactly(64, 128, 256, 512, 512);
     }
 
     @Test
@@ -48,11 +59,11 @@ final class AckWindowTest {
             reply.isAcknowledged = true;
             assertThat(window.isFull(now)).isFalse();
         }
-        assertThat(fill(0, 5)).isEqualTo(512);
+        assertThat(fill(0, 5)).isEqualTo(64);
     }
 
     @Test
     void largeValuesFillItByTheirSize() {
-        assertThat(fill(200_000, 5)).isEqualTo(6);
+        assertThat(fill(20_000, 5)).isEqualTo(6);
     }
 }
