@@ -22,6 +22,8 @@ public final class CongestionWindow {
     private static final long MAX_DOUBLED_NANOS = 1_000_000_000L;
     /** This many timeouts in a row may be chance: at 30 % loss, one datagram in 14 has as many. */
     private static final int CHANCE_TIMEOUTS = 3;
+    /** The longest pause of a peer that the timeout allows for, so that a distant peer gets a lost change in time. */
+    private static final long MAX_PAUSE_NANOS = 50_000_000L;
 
     private final RttEstimator roundTrip;
     private double size = INITIAL_DATAGRAMS;
@@ -81,8 +83,14 @@ public final class CongestionWindow {
         return isRelay ? Math.max(1, Math.min(most, roundTrip.usualNanos() / FAR_STEP_NANOS)) : 1;
     }
 
+    /**
+     * While nothing gets lost, a late acknowledgement more likely means a short pause, and gets another round trip (RFC
+     * 8985 §7.2). A long link has almost no variance, and there a spurious timeout delays writes by several round trips.
+     */
     long timeoutNanos() {
-        long base = roundTrip.timeoutNanos();
+        long smoothed = roundTrip.smoothedNanos();
+        long patient = isCongested() ? 0 : smoothed + Math.min(smoothed, MAX_PAUSE_NANOS);
+        long base = Math.max(roundTrip.timeoutNanos(), patient);
         return Math.max(base, Math.min(MAX_DOUBLED_NANOS, base << Math.max(0, backoff - CHANCE_TIMEOUTS)));
     }
 

@@ -82,6 +82,10 @@ public final class RttEstimator {
         return all == null ? GUESSED_TIMEOUT_NANOS : all.usualNanos();
     }
 
+    long smoothedNanos() {
+        return smoothedNanos;
+    }
+
     /** After this time an answer counts as lost. */
     public long timeoutNanos() {
         long usual = usualNanos();
