@@ -18,6 +18,7 @@ public final class AckWindow {
 
     /** To replicate any change takes about as long as to transfer this many bytes. */
     private static final int CHANGE_BYTES = 2_048;
+
     private static final int MIN_BYTES = 64 * CHANGE_BYTES;
     /** More than the congestion window lets a node send in one round trip, so that a distant peer is kept busy. */
     private static final int DISTANT_BYTES = 512 * CHANGE_BYTES;

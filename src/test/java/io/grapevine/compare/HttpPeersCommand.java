@@ -140,10 +140,7 @@ final class HttpPeersCommand extends Comparison {
                 stop();
             }
             if (hasRelay()) {
-                measureRelay(GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD, scratch.path());
-                if (jar != null) {
-                    measureRelay(nameOf(jar), jar, scratch.path());
-                }
+                measureRelay(scratch.path());
             }
             if (partitionSeconds > 0) {
                 conditions += " " + measurePartition(scratch.path());
@@ -188,8 +185,12 @@ final class HttpPeersCommand extends Comparison {
         return !skipsRelay && chosen.contains(Side.GRAPEVINE);
     }
 
-    private void measureRelay(String side, Path build, Path directory) throws IOException {
-        DelayedWrites.measure(side, build, directory, rounds, seconds, warmUpSeconds * LATER_WARM_UP_SHARE, table);
+    private void measureRelay(Path directory) throws IOException {
+        Map<String, Path> jars = new LinkedHashMap<>(Map.of(GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD));
+        if (jar != null) {
+            jars.put(nameOf(jar), jar);
+        }
+        DelayedWrites.measure(jars, directory, rounds, seconds, warmUpSeconds * LATER_WARM_UP_SHARE, table);
     }
 
     private static String nameOf(Path build) {

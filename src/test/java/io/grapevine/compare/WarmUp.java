@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * Puts loads on a product until its JIT compilers have settled. Compilers that are still busy take CPU time from the
@@ -19,10 +18,6 @@ record WarmUp(double seconds, boolean isSettled) {
     static final double SETTLED_SHARE = 0.03;
 
     private static final double PASS_SECONDS = 5;
-
-    static WarmUp of(HttpCopies side, List<CheckedLoad.Script> loads, double maxSeconds) throws IOException {
-        return Objects.requireNonNull(inTurns(Map.of(side, loads), maxSeconds).get(side));
-    }
 
     /**
      * Warms up several sides in turns. A JVM that sat idle while the others warm up would discard compiled code, so
