@@ -60,9 +60,9 @@ final class WriteSchedulerTest {
 
     @Test
     void writesWaitOnlyWhileManyAreUnacknowledged() {
-        writeAndWait(300);
+        writeAndWait(40);
         assertThat(scheduler.isOpen()).isTrue();
-        writeAndWait(300);
+        writeAndWait(40);
         assertThat(scheduler.isOpen()).isFalse();
 
         add(new Flow(), 100, "write");
