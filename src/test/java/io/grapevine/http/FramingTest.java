@@ -101,6 +101,19 @@ class FramingTest {
         }
     }
 
+    /** Java's client repeats its offer with each request on a connection that has stayed with HTTP/1.1. */
+    @Test
+    void ignoresAnOfferOfHttp2AfterTheFirstRequest() throws IOException {
+        try (RawClient raw = node.raw()) {
+            raw.send(GET + "\r\n");
+            assertThat(raw.status()).isEqualTo(200);
+            raw.send(GET + OFFER_OF_HTTP2 + "\r\n");
+            assertThat(raw.status()).isEqualTo(200);
+            raw.send(PUT + OFFER_OF_HTTP2 + "Content-Length: 1\r\n\r\nx");
+            assertThat(raw.status()).isIn(201, 204);
+        }
+    }
+
     @Test
     void sendsNo100ContinueToHttp10Clients() throws IOException {
         try (RawClient raw = node.raw()) {

@@ -39,6 +39,8 @@ public final class RequestHead {
             // RFC 9112 §3.2.2
             headers.set(HttpHeaderNames.HOST, named);
         }
+        // Only the first request can switch to HTTP/2. Vert.x would refuse a later offer instead of ignoring it.
+        headers.remove(HttpHeaderNames.UPGRADE);
         boolean stays = true;
         if (request.protocolVersion() == HttpVersion.HTTP_1_0) {
             // HTTP/1.0 has no 100 Continue (RFC 9110 §10.1.1).
