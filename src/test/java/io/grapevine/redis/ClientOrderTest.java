@@ -49,10 +49,16 @@ final class ClientOrderTest {
 
     /** One client that asks one node after the other. */
     private static final class HttpLine {
-        private final Socket socket;
-        private final InputStream in;
+        private final int port;
+        private Socket socket;
+        private InputStream in;
 
         HttpLine(int port) throws IOException {
+            this.port = port;
+            connect();
+        }
+
+        private void connect() throws IOException {
             socket = new Socket("127.0.0.1", port);
             socket.setTcpNoDelay(true);
             socket.setSoTimeout(Patience.MILLIS);
@@ -76,12 +82,20 @@ final class ClientOrderTest {
         private String answer() throws IOException {
             String status = line().split(" ")[1];
             int length = 0;
+            boolean isLast = false;
             for (String line = line(); !line.isEmpty(); line = line()) {
                 if (line.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
                     length = Integer.parseInt(line.substring(15).strip());
                 }
+                isLast |= line.equalsIgnoreCase("connection: close");
             }
-            return status + " " + new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
+            String body = new String(in.readNBytes(length), StandardCharsets.ISO_8859_1);
+            if (isLast) {
+                // A node that is stale or unready lets its clients go.
+                socket.close();
+                connect();
+            }
+            return status + " " + body;
         }
 
         private String line() throws IOException {
