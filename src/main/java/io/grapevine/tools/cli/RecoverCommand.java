@@ -42,6 +42,8 @@ final class RecoverCommand extends NodeCommand {
         if (result.isTrue("recovered")) {
             out().line("The cluster serves again. Add nodes until there are three, and update gossip.seeds if it"
                     + " names the lost ones.");
+            out().line("If the lost nodes come back with their disks, start them only while a surviving node runs."
+                    + " On their own, they would serve their old data as current.");
         } else {
             out().line("Nothing was changed. Start the missing nodes if you can. If not, make sure that they are off,"
                     + " and run 'grapevine recover --confirm'.");
