@@ -525,7 +525,8 @@ public final class Node {
         List<String> lacking = roster.seatsWithoutHandover();
         if (lost > 0) {
             events.add(EventMessages.notHandedOver(lost));
-        } else if (!lacking.isEmpty() && map.seenCount() > 0) {
+        }
+        if (!lacking.isEmpty() && map.seenCount() > 0) {
             events.add(EventMessages.notConfirmed(lacking, map.counts().visible()));
         }
         lifecycle.onLeaving();

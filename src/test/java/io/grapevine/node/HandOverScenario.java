@@ -72,12 +72,7 @@ final class HandOverScenario {
 
     /** Polls as the process does. */
     private void handOver(Member member, long limitNanos) {
-        boolean[] isDone = {false};
-        for (long passed = 0; !isDone[0]; passed += 10 * MILLI) {
-            assertThat(passed).as("the time for the handover").isLessThan(limitNanos);
-            member.input((node, now) -> isDone[0] = node.tryHandOver(now));
-            cluster.run(10 * MILLI);
-        }
+        assertThat(handOverTogether(List.of(member), limitNanos)).as("handed over in time").isTrue();
     }
 
     private static List<String> lost(Member member) {
@@ -101,7 +96,9 @@ final class HandOverScenario {
         cut.leave();
         cluster.afterEvent = () -> {};
         cluster.run(SECOND);
-        assertThat(lost(cut)).singleElement().asString().contains(" " + WRITES + " writes");
+        assertThat(lost(cut)).satisfiesExactly(
+                first -> assertThat(first).contains(" " + WRITES + " writes"),
+                second -> assertThat(second).contains("(n0, n1)", "600 entries"));
         assertThat(cut.events).extracting(NodeEvent::kind).containsSubsequence("awaits-members", "not-handed-over");
     }
 
@@ -159,6 +156,22 @@ final class HandOverScenario {
     }
 
     @Test
+    void aFewUnsharedWritesDoNotHideThatOtherEntriesAreLostToo() {
+        List<Member> nodes = ready(3);
+        cutOff(nodes.get(0));
+        write(nodes.get(1));
+        cluster.run(20 * SECOND);
+        nodes.get(1).crash();
+        Member last = nodes.get(2);
+        last.put("late", "v");
+        last.input(Node::drain);
+        assertThat(handOverTogether(List.of(last), DRAIN)).isFalse();
+        last.leave();
+        cluster.run(SECOND);
+        assertThat(String.join("\n", lost(last))).contains("1 write has", "601 entries");
+    }
+
+    @Test
     void nodesThatStopTogetherWaitForTheRestartOfTheOneThatStays() {
         List<Member> nodes = ready(3);
         write(nodes.get(1));
@@ -178,7 +191,6 @@ final class HandOverScenario {
     private boolean handOverTogether(List<Member> members, long limitNanos) {
         Set<Member> waiting = new LinkedHashSet<>(members);
         for (long passed = 0; passed < limitNanos && !waiting.isEmpty(); passed += 10 * MILLI) {
-            cluster.run(10 * MILLI);
             for (Member member : List.copyOf(waiting)) {
                 member.input((node, now) -> {
                     if (node.tryHandOver(now)) {
@@ -186,6 +198,7 @@ final class HandOverScenario {
                     }
                 });
             }
+            cluster.run(10 * MILLI);
         }
         return waiting.isEmpty();
     }
