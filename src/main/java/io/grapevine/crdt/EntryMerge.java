@@ -12,6 +12,7 @@ import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -228,6 +229,13 @@ final class EntryMerge {
         }
         large.prepare();
         return arrived.holding(large);
+    }
+
+    /** See {@link TypedEntries#detach}. */
+    Entry detach(Now now, VersionedEntry version) {
+        OriginState of = Objects.requireNonNull(origins.originState(version.dot().origin()));
+        long deadlineNanos = VersionedEntry.deadlineNanos(now, version.leftNanos());
+        return toEntry(of, version, version.touch(), deadlineNanos, version.keyHash(hash));
     }
 
     private static Entry toEntry(OriginState of, VersionedEntry version, long touch, long deadlineNanos, long keyHash) {

@@ -59,6 +59,11 @@ public final class TypedEntries {
         entries.emptied().setLimit(bytes);
     }
 
+    /** Makes an entry that is not in the map out of a version whose dot is dead. */
+    public Entry detach(Now now, VersionedEntry dead) {
+        return merging.detach(now, dead);
+    }
+
     /**
      * Does the longest part of {@link OrMap#merge} before the lock is taken: reads a value of many elements.
      * Thread-safe, as long as nobody else has the entry.

@@ -373,6 +373,9 @@ public final class DeltaReceiver {
         OrMap.Merge merge = map.merge(now, version, kills);
         if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
+            if (version.largeValue() != null && map.dots().state(version.dot()) == OrMap.State.DEAD) {
+                replacedLarge.addLateArrival(now, map.typed().detach(now, version));
+            }
         }
         // A renewal could still bring an expired entry back, so a removal has to end that too.
         if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED

@@ -4,7 +4,9 @@ import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemovalCause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,8 +26,12 @@ public final class FetchedEntries {
     private static final class FetchQuery {
         final Origin peer;
         final PendingChange change;
-        @Nullable CopyQuery query;
+
+        @Nullable
+        CopyQuery query;
+
         boolean isDone;
+        boolean hasSentWinner;
 
         FetchQuery(Origin peer, PendingChange change) {
             this.peer = peer;
@@ -83,8 +89,32 @@ public final class FetchedEntries {
 
     /** If a put is removed before the peer has fetched it, the peer needs the removal to end its older value. */
     private static boolean isRemovedPut(OrMap map, PendingChange change) {
-        return change.endsBefore != 0 && change.isAwaited() && change.entry != null
-                && map.dots().state(change.entry) == OrMap.State.DEAD && map.live(change.key) == null;
+        return change.endsBefore != 0
+                && change.isAwaited()
+                && change.entry != null
+                && map.dots().state(change.entry) == OrMap.State.DEAD
+                && map.live(change.key) == null;
+    }
+
+    /**
+     * An entry that has lost to a concurrent write cannot be fetched any more, and the winner's delta does not name it.
+     * So the peer has to hear of its end from this node.
+     */
+    private void sendWinner(Now now, OrMap map, ActivePeers peers, FetchQuery query) {
+        PendingChange lost = query.change;
+        if (lost.isTyped() || lost.told == null || map.dots().state(lost.told) != OrMap.State.DEAD) {
+            return;
+        }
+        Entry winner = map.live(lost.key);
+        PeerState peer = peerTable.get(query.peer);
+        if (peer != null && winner != null && !winner.origin().equals(map.self())) {
+            PendingChange change =
+                    new PendingChange(lost.key, winner.dot(), List.of(lost.told), RemovalCause.OVERWRITTEN, lost.hops);
+            // The peer probably has the winner, so a long one is only announced.
+            change.told = winner.dot();
+            peers.offer(now, peer, change);
+            query.hasSentWinner = true;
+        }
     }
 
     /** Ends the questions that are answered, or for which nothing waits any more. */
@@ -96,6 +126,8 @@ public final class FetchedEntries {
             PeerState peer = each.isDone && isRemovedPut(map, each.change) ? peerTable.get(each.peer) : null;
             if (peer != null) {
                 peers.offer(now, peer, each.change.part());
+            } else if (!each.isDone && !each.hasSentWinner) {
+                sendWinner(now, map, peers, each);
             }
         }
         asked.removeIf(each -> {

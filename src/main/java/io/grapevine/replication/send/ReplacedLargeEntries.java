@@ -158,6 +158,16 @@ public final class ReplacedLargeEntries {
         }
     }
 
+    /**
+     * This node has fetched an entry that was replaced while it was on its way. The peer's next edit starts from it,
+     * and would otherwise cause another fetch, which can come too late again.
+     */
+    public void addLateArrival(Now now, Entry entry) {
+        if (entry.weightBytes() <= maxBytes / 2 && get(entry.dot()) == null) {
+            addFetched(now, entry);
+        }
+    }
+
     /** Forgets those that are old, and the oldest ones if there are too many. The last one stays, however large it is. */
     private void forgetFetched(Now now) {
         Iterator<KeptEntry> oldest = fetched.values().iterator();

@@ -45,6 +45,29 @@ final class FreshnessLaws {
         }
     }
 
+    /** Over a slow link, edits of a large set kept arriving just after the version that they needed had died. */
+    @Test
+    void editsOfABusySetDoNotMakeADistantNodeFetchEachVersion() {
+        holds(43_200_109, SlowMemberOperator::run);
+    }
+
+    /** The distant node is told of the long value, which is gone when it asks for it. */
+    @Test
+    void aLongValueThatLosesAConflictDoesNotStallItsWrite() {
+        with(3, run -> {
+            new SlowFaults(run.deployment).delay(run.machine(2), 100 * MILLI);
+            run.clients.run(3 * SECOND);
+            run.simulator.run(SECOND);
+            run.clients.resetCounts();
+            run.clients.write(run.process(0), "plain-0", Kind.PUT, 300_000);
+            run.simulator.run(20 * MILLI);
+            run.clients.write(run.process(2), "plain-0", Kind.PUT, 0);
+            run.clients.read(2 * SECOND);
+            assertThat(run.clients.longestWriteNanos).isLessThan(500 * MILLI);
+            assertThat(run.clients.marking).isEmpty();
+        });
+    }
+
     @Test
     void aCutLinkMakesOneOfItsEndsStale() {
         with(3, run -> {
