@@ -153,6 +153,7 @@ final class DeltaFiller {
                 all.add(item);
                 sent.told = sent.entry;
                 sent.isAnnounced = item instanceof Announcement || item instanceof Touch && !sent.isTouch;
+                sent.wasAnnounced = sent.isAnnounced || sent.wasAnnounced && sent.toldSince != 0;
                 sent.toldSince = sent.toldSince == 0 ? sequence : sent.toldSince;
                 told.add(sent);
             }

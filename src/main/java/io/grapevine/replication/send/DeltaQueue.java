@@ -483,6 +483,9 @@ public final class DeltaQueue {
             boolean isSame = change.toldSince > 0 && change.toldSince <= late.sent().sequence;
             if (isSame && buffer.remove(change)) {
                 onArrived(now, change);
+            } else if (isSame && !change.wasAnnounced) {
+                // It is in flight again, but its replies need not wait for another round trip.
+                change.release();
             }
         }
         if (late.sent().sequence == ack.highest()) {

@@ -53,6 +53,8 @@ public final class PendingChange {
     int tries;
     /** Whether the peer was last told of the entry by an announcement, and has to fetch it. */
     boolean isAnnounced;
+    /** Whether that holds for any delta since {@link #toldSince}. */
+    boolean wasAnnounced;
     /** The answers that wait until the peer has acknowledged this change: mostly one at most. */
     private @Nullable PendingReply heldBack;
     private @Nullable List<PendingReply> moreHeldBack;
