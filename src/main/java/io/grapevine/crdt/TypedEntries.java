@@ -59,7 +59,7 @@ public final class TypedEntries {
         entries.emptied().setLimit(bytes);
     }
 
-    /** Makes an entry that is not in the map out of a version whose dot is dead. */
+    /** Converts a version whose dot is dead to an entry, without adding it to the map. */
     public Entry detach(Now now, VersionedEntry dead) {
         return merging.detach(now, dead);
     }

@@ -101,7 +101,6 @@ class FramingTest {
         }
     }
 
-    /** Java's client repeats its offer with each request on a connection that has stayed with HTTP/1.1. */
     @Test
     void ignoresAnOfferOfHttp2AfterTheFirstRequest() throws IOException {
         try (RawClient raw = node.raw()) {

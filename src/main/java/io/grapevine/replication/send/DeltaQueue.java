@@ -484,7 +484,7 @@ public final class DeltaQueue {
             if (isSame && buffer.remove(change)) {
                 onArrived(now, change);
             } else if (isSame && !change.wasAnnounced) {
-                // It is in flight again, but its replies need not wait for another round trip.
+                // The peer has the change, so its replies need not wait for the ack of the retransmission.
                 change.release();
             }
         }

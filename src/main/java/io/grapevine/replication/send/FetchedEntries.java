@@ -98,7 +98,7 @@ public final class FetchedEntries {
 
     /**
      * An entry that has lost to a concurrent write cannot be fetched any more, and the winner's delta does not name it.
-     * So the peer has to hear of its end from this node.
+     * So this node sends the winner with the loser's dot, which lets the peer confirm the loser as dead.
      */
     private void sendWinner(Now now, OrMap map, ActivePeers peers, FetchQuery query) {
         PendingChange lost = query.change;

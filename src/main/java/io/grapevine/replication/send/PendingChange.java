@@ -53,7 +53,7 @@ public final class PendingChange {
     int tries;
     /** Whether the peer was last told of the entry by an announcement, and has to fetch it. */
     boolean isAnnounced;
-    /** Whether that holds for any delta since {@link #toldSince}. */
+    /** Whether any delta since {@link #toldSince} only announced the entry, so that its ack proves no delivery. */
     boolean wasAnnounced;
     /** The answers that wait until the peer has acknowledged this change: mostly one at most. */
     private @Nullable PendingReply heldBack;

@@ -58,6 +58,7 @@ public final class ReplacedLargeEntries {
     /**
      * The last entries that peers have fetched, the oldest first. By the time that one has arrived, clients may have written so much that it is not among
      * {@link #entries} any more. The peer would then fetch the next one whole, and that takes even longer.
+     * Also holds the entries of {@link #addLateArrival}.
      */
     private final Map<Dot, KeptEntry> fetched = new LinkedHashMap<>();
     private long fetchedBytes;
@@ -159,8 +160,8 @@ public final class ReplacedLargeEntries {
     }
 
     /**
-     * This node has fetched an entry that was replaced while it was on its way. The peer's next edit starts from it,
-     * and would otherwise cause another fetch, which can come too late again.
+     * Keeps an entry that was replaced while this node was fetching it, as the base of the peer's next edit. Without
+     * it, that edit would cause another fetch, whose result can be outdated again.
      */
     public void addLateArrival(Now now, Entry entry) {
         if (entry.weightBytes() <= maxBytes / 2 && get(entry.dot()) == null) {

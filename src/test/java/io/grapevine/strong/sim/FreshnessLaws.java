@@ -45,7 +45,7 @@ final class FreshnessLaws {
         }
     }
 
-    /** Over a slow link, edits of a large set kept arriving just after the version that they needed had died. */
+    /** With this seed, the base version of each edit is replaced while a node behind a slow link fetches it. */
     @Test
     void editsOfABusySetDoNotMakeADistantNodeFetchEachVersion() {
         holds(43_200_109, SlowMemberOperator::run);
