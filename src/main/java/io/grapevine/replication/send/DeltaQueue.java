@@ -323,12 +323,13 @@ public final class DeltaQueue {
     }
 
     private boolean isGroupDue(Now now) {
-        return groupCommit.isDue(now) && isAwaited();
+        return groupCommit.isDue(now) && isPipelined();
     }
 
-    /** Whether a reply waits for a change in the buffer, which must not be empty. */
-    private boolean isAwaited() {
-        return hasAwaited || buffer.pending().iterator().next().holdsBack();
+    /** Whether a reply waits for a change in the buffer, which must not be empty, and the link is worth pipelining. */
+    private boolean isPipelined() {
+        return !GroupCommit.isClockedByAcks(delay.baseNanos(), roundTrip.smoothedNanos())
+                && (hasAwaited || buffer.pending().iterator().next().holdsBack());
     }
 
     /**
@@ -613,7 +614,7 @@ public final class DeltaQueue {
         }
         boolean waits = !buffer.isEmpty() && !isOverdue && inFlightDatagrams < window.allowed();
         long next = timeoutAtNanos();
-        if (waits && streamWindow.hasRoom() && isAwaited()) {
+        if (waits && streamWindow.hasRoom() && isPipelined()) {
             long dueNanos = groupCommit.dueNanos();
             next = Deadlines.earlier(next, mayCork() ? Deadlines.later(dueNanos, corkedUntilNanos()) : dueNanos);
         }

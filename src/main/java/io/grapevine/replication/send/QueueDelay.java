@@ -62,6 +62,11 @@ final class QueueDelay {
         }
     }
 
+    /** The round trip without any queue; {@link Long#MAX_VALUE} before the first acknowledgement. */
+    long baseNanos() {
+        return base.nanos();
+    }
+
     /** For how long the last acknowledged delta has waited behind others, on the link or at the peer. */
     long queuedNanos() {
         return queuedNanos;
