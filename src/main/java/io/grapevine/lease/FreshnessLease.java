@@ -52,6 +52,8 @@ public final class FreshnessLease implements WritePermit {
     private long nextRequestNanos = Deadlines.NEVER;
     private boolean isRequestDue;
     private boolean hasAskedForPermit;
+    /** Whether the last request gave notice, which shortens the leases of a peer until the next one withdraws it. */
+    private boolean hasGivenNotice;
     /** Whether the node has not had a lease since it was idle. */
     private boolean isWaking;
     /** Whether a write has waited for a permit in vain, and none has arrived since. */
@@ -272,7 +274,7 @@ public final class FreshnessLease implements WritePermit {
     }
 
     private long dueNanos(Now now) {
-        long urgentNanos = askedNanos + RENEWAL_NANOS;
+        long urgentNanos = askedNanos + (hasGivenNotice ? RETRY_NANOS : RENEWAL_NANOS);
         if (isPending(now)) {
             long untilNanos =
                     isPermitOverdue ? untilNanos() : Deadlines.earlier(untilNanos(), grants.permitUntilNanos());
@@ -294,9 +296,10 @@ public final class FreshnessLease implements WritePermit {
         MemberRecord self = membership.self();
         Request request = requests.next(now, self, stretchNanos, hasAskedForPermit, isPermitOverdue);
         isRequestDue = false;
+        hasGivenNotice = request.noticeMillis() != Request.NO_NOTICE;
         List<String> near = group.seats().names();
         send(near, request);
-        boolean isSkipping = request.noticeMillis() != Request.NO_NOTICE || !grants.isShorterListPermitted();
+        boolean isSkipping = hasGivenNotice || !grants.isShorterListPermitted();
         if (isSkipping || grants.regionUntilNanos() - now.nanos() < Grants.REGION_CONTACT_NANOS * 2 / 3) {
             List<String> far = group.allSeats().names().stream()
                     .filter(name -> !near.contains(name))

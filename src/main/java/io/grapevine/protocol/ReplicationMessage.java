@@ -151,7 +151,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param kills the dots that the entry has replaced
      */
     record Patch(Dot dot, long timestamp, long touch, long leftNanos, Dot old, int blockBytes, long blockHash,
-            BytePatch patch, boolean isStable, List<Dot> kills, int hops) implements Item {
+            BytePatch patch, boolean isStable, List<Dot> kills, int hops) implements Difference {
 
         /** Longer entries are fetched. So a datagram cannot take much memory. */
         public static final int MAX_BLOCK_BYTES = 128 << 10;
@@ -167,10 +167,38 @@ public sealed interface ReplicationMessage extends NodeMessage {
             return isStable ? MAX_STABLE_BLOCK_BYTES : MAX_BLOCK_BYTES;
         }
 
-        /** What is left to do if the old entry is missing. */
+        @Override
+        public int changeBytes() {
+            return patch.steps().length;
+        }
+
+        @Override
+        public Patch withLeftNanos(long nanos) {
+            return new Patch(dot, timestamp, touch, nanos, old, blockBytes, blockHash, patch, isStable, kills, hops);
+        }
+
+        @Override
         public Announcement announcement() {
             return new Announcement(dot, blockBytes, kills, hops);
         }
+    }
+
+    /** An entry that is sent as its difference from a base version. */
+    sealed interface Difference extends Item {
+
+        Dot dot();
+
+        /** The base version. */
+        Dot old();
+
+        long leftNanos();
+
+        int changeBytes();
+
+        Difference withLeftNanos(long nanos);
+
+        /** What is left to do if the base version is missing. */
+        Announcement announcement();
     }
 
     /**
@@ -182,7 +210,7 @@ public sealed interface ReplicationMessage extends NodeMessage {
      * @param kills the dots that the entry has replaced
      */
     record Edit(Dot dot, long timestamp, long touch, long leftNanos, Dot old, LargeDifference difference, int wholeBytes, List<Dot> kills, int hops)
-            implements Item {
+            implements Difference {
 
         public Edit {
             requireHops(hops);
@@ -194,7 +222,17 @@ public sealed interface ReplicationMessage extends NodeMessage {
             return new Edit(dot, timestamp, touch, leftNanos, old, difference, wholeBytes, replaced, newHops);
         }
 
-        /** What is left to do if the old entry is missing. */
+        @Override
+        public int changeBytes() {
+            return difference.changes().length;
+        }
+
+        @Override
+        public Edit withLeftNanos(long nanos) {
+            return new Edit(dot, timestamp, touch, nanos, old, difference, wholeBytes, kills, hops);
+        }
+
+        @Override
         public Announcement announcement() {
             return new Announcement(dot, wholeBytes, kills, hops);
         }

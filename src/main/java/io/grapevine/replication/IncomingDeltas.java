@@ -9,14 +9,17 @@ import io.grapevine.protocol.ReplicationMessage.Announce;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
+import io.grapevine.protocol.ReplicationMessage.Difference;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
-import io.grapevine.protocol.ReplicationMessage.Patch;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.replication.eviction.Evictor;
+import io.grapevine.replication.receive.DeferredAcks;
 import io.grapevine.replication.receive.DeltaReceiver;
 import io.grapevine.replication.send.ActivePeers;
 import io.grapevine.replication.send.PeerState;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,7 @@ public final class IncomingDeltas {
     private final ActivePeers activePeers;
     private final Evictor evictor;
     private final OutgoingWrites writes;
+    private final DeferredAcks deferredAcks = new DeferredAcks();
     private BiConsumer<Now, Dot> removedListener = (now, dot) -> {};
 
     IncomingDeltas(
@@ -71,9 +75,20 @@ public final class IncomingDeltas {
                 deaths.dots().forEach(dot -> removedListener.accept(now, dot));
             }
         }
-        if (peerState != null && delta.session() != Delta.UNACKNOWLEDGED && !lacksBase(delta)) {
-            activePeers.onDelta(now, peerState, delta);
+        if (peerState == null || delta.session() == Delta.UNACKNOWLEDGED) {
+            return;
         }
+        List<Difference> missing = evictor.isFull() ? List.of() : lackingBase(delta);
+        if (missing.isEmpty()) {
+            activePeers.onDelta(now, peerState, delta);
+        } else {
+            deferredAcks.add(now, peerState, delta, missing);
+        }
+    }
+
+    /** Acknowledges the deltas whose missing entries have arrived. To be called after each input. */
+    void advance(Now now) {
+        deferredAcks.advance(now, map, deltaReceiver, activePeers);
     }
 
     private boolean holdsAny(Deaths deaths) {
@@ -85,22 +100,15 @@ public final class IncomingDeltas {
         return false;
     }
 
-    /**
-     * Whether a patch or an edit arrived without its base version, so that the entry has to be fetched. The reply to a
-     * client waits until all nodes show the write, so such a delta is not acknowledged. The peer sends it again, and by
-     * then the entry is here.
-     */
-    private boolean lacksBase(Delta delta) {
-        if (evictor.isFull()) {
-            return false;
-        }
+    /** The patches and edits that could not be applied, because their base versions are not here. */
+    private List<Difference> lackingBase(Delta delta) {
+        List<Difference> missing = new ArrayList<>(0);
         for (Item item : delta.items()) {
-            Dot dot = item instanceof Patch patch ? patch.dot() : item instanceof Edit edit ? edit.dot() : null;
-            if (dot != null && map.dots().state(dot) == OrMap.State.UNKNOWN) {
-                return true;
+            if (item instanceof Difference difference && map.dots().state(difference.dot()) == OrMap.State.UNKNOWN) {
+                missing.add(difference);
             }
         }
-        return false;
+        return missing;
     }
 
     /** Whether the item makes this node fetch an entry. */

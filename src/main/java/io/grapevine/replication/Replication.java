@@ -205,7 +205,8 @@ public final class Replication {
                 map, replaced, replacedLarge, recentDots, entryFetcher, disseminator, wire, writes::onArrival);
         entryFetcher.setDeltaReceiver(deltaReceiver);
         deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor, writes);
-        pullServer = new PullServer(map, recentDots, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
+        pullServer = new PullServer(
+                map, recentDots, replaced, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
         streamServer = new StreamServer(map, wire, pullServer);
 
         requiredExchanges = new RequiredExchanges(settings, map);
@@ -532,6 +533,7 @@ public final class Replication {
         enforceLimits(now);
         antiEntropy.advance(now);
         gossip.flush(now);
+        deltas.advance(now);
         fetched.advance(now, map, activePeers);
         replies.advance(now);
         if (moves.advance(now)) {

@@ -123,7 +123,7 @@ public final class Side {
         fetches = new EntryFetcher(pulls, counters, payloadBytes, overallRtt, () -> peerTable.all().stream().map(PeerSummary::peer).toList());
         intake = new DeltaReceiver(map, replaced, replacedLarge, births, fetches, disseminator, wire, (now, arrived) -> false);
         fetches.setDeltaReceiver(intake);
-        donor = new PullServer(map, births, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
+        donor = new PullServer(map, births, replaced, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
         serving = new StreamServer(map, wire, donor);
         comparing = new DigestServer(map, wire, payloadBytes);
         touches = new TouchRepair(comparing, disseminator, wire);

@@ -8,7 +8,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.replication.receive.AnnouncedKills;
-import io.grapevine.replication.receive.EarlyEdits;
+import io.grapevine.replication.receive.EarlyDifferences;
 import io.grapevine.replication.send.PendingChange;
 import io.grapevine.store.block.LargeDifference;
 import io.grapevine.testkit.LoneNode;
@@ -22,9 +22,9 @@ final class TableBudgetsTest {
     private static final Now NOW = new Now(1, 1);
 
     @Test
-    void earlyEditsAreLimitedInBytes() {
-        EarlyEdits edits = new EarlyEdits();
-        LargeDifference difference = new LargeDifference(10, new BytePatch(new byte[1]), new byte[EarlyEdits.MAX_BYTES / 32], 0);
+    void earlyDifferencesAreLimitedInBytes() {
+        EarlyDifferences edits = new EarlyDifferences();
+        LargeDifference difference = new LargeDifference(10, new BytePatch(new byte[1]), new byte[EarlyDifferences.MAX_BYTES / 32], 0);
         assertThat(IntStream.range(2, 100)
                 .filter(i -> edits.add(NOW, LoneNode.ADDRESS, new Edit(dot(i), 1, 0, 1, dot(1), difference, 100, List.of(), 0)))).hasSize(32);
     }

@@ -58,7 +58,7 @@ public final class DeltaReceiver {
     private final OrMap map;
     private final ReplacedEntries replaced;
     private final ReplacedLargeEntries replacedLarge;
-    private final EarlyEdits earlyEdits = new EarlyEdits();
+    private final EarlyDifferences earlyDifferences = new EarlyDifferences();
     private final PartialEntries partial = new PartialEntries();
     private final DeferredConflicts conflicts = new DeferredConflicts();
     /** Touches of entries that are not here yet, by the dot. The node that answers the request for an entry may not have heard of its last touch. */
@@ -213,7 +213,14 @@ public final class DeltaReceiver {
         }
     }
 
-    /** Makes the new entry out of the old one, which may have been replaced here meanwhile. If that is missing, the new one is fetched. */
+    private boolean isUnknown(Dot dot) {
+        return map.dots().state(dot) == OrMap.State.UNKNOWN;
+    }
+
+    /**
+     * Makes the new entry out of the old one, which may have been replaced here meanwhile. If that is missing, the
+     * patch waits for it while the new entry is fetched.
+     */
     private void onPatch(Now now, Address from, Patch patch) {
         Entry old = map.dots().state(patch.dot()) == OrMap.State.UNKNOWN ? replaced.recent(map, patch.old()) : null;
         byte[] block = old == null ? null
@@ -222,6 +229,9 @@ public final class DeltaReceiver {
         if (block != null && map.blockHash(block) == patch.blockHash()) {
             mergeEntry(now, from, VersionedEntry.of(patch.dot(), patch.timestamp(), patch.touch(), patch.leftNanos(), block), patch.kills(), patch.hops());
         } else {
+            if (old == null && isUnknown(patch.dot()) && isUnknown(patch.old())) {
+                earlyDifferences.add(now, from, patch);
+            }
             onAnnouncement(now, from, patch.announcement());
             touchKnown(now, from, patch.dot(), patch.touch(), patch.leftNanos(), patch.hops());
         }
@@ -286,7 +296,10 @@ public final class DeltaReceiver {
             }
             dying.forEach(entry -> replacedLarge.keep(now, entry, version));
             mergeEntry(now, from, version, edit.kills(), edit.hops());
-        } else if (map.dots().state(edit.old()) != OrMap.State.UNKNOWN || !earlyEdits.add(now, from, edit)) {
+        } else if (!isUnknown(edit.old())
+                || !earlyDifferences.add(now, from, edit)
+                || entryFetcher.isQueued(edit.old())) {
+            // If the base has not been requested yet, the new entry takes its place in the queue.
             onAnnouncement(now, from, edit.announcement());
         } else {
             entryFetcher.onReplaced(now, edit.dot(), edit.kills());
@@ -295,7 +308,7 @@ public final class DeltaReceiver {
 
     /** Fetches the entries whose edits have waited for too long. */
     public void onWakeup(Now now) {
-        earlyEdits.takeDue(now).forEach(early -> onAnnouncement(now, early.from(), early.edit().announcement()));
+        earlyDifferences.takeDue(now).forEach(early -> onAnnouncement(now, early.from(), early.difference().announcement()));
     }
 
     public long unappliedCount() {
@@ -303,7 +316,7 @@ public final class DeltaReceiver {
     }
 
     public long nextWakeupNanos() {
-        return earlyEdits.nextWakeupNanos();
+        return earlyDifferences.nextWakeupNanos();
     }
 
     /** Forgets the parts that came long ago. */
@@ -314,7 +327,7 @@ public final class DeltaReceiver {
     /** Forgets the edits that wait. */
     public void stop() {
         partial.clear();
-        earlyEdits.clear();
+        earlyDifferences.clear();
         earlyTouches.clear();
     }
 
@@ -373,9 +386,7 @@ public final class DeltaReceiver {
         OrMap.Merge merge = map.merge(now, version, kills);
         if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
-            if (version.largeValue() != null && map.dots().state(version.dot()) == OrMap.State.DEAD) {
-                replacedLarge.addLateArrival(now, map.typed().detach(now, version));
-            }
+            keepAsBase(now, version);
         }
         // A renewal could still bring an expired entry back, so a removal has to end that too.
         if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED
@@ -402,7 +413,19 @@ public final class DeltaReceiver {
         if (touch != null) {
             onTouch(now, from, touch.at(now));
         }
-        earlyEdits.takeEditsOf(version.dot()).forEach(early -> onEdit(now, early.from(), early.at(now)));
+        earlyDifferences.takeBasedOn(version.dot()).forEach(early -> apply(now, early.from(), early.at(now)));
+    }
+
+    /** Keeps a version that was replaced while it was on its way, because the peer's next difference starts from it. */
+    private void keepAsBase(Now now, VersionedEntry version) {
+        if (map.dots().state(version.dot()) != OrMap.State.DEAD) {
+            return;
+        }
+        if (version.largeValue() != null) {
+            replacedLarge.addLateArrival(now, map.typed().detach(now, version));
+        } else if (version.kind() == EntryKind.TYPED && replaced.isWorthKeeping(version.wholeBytes())) {
+            replaced.add(map, map.typed().detach(now, version));
+        }
     }
 
     /**

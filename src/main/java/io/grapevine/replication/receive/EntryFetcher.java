@@ -49,6 +49,8 @@ public final class EntryFetcher {
     /** For this long after the time-out a late answer is still accepted, although another node is asked already. */
     private static final long LATE_NANOS = 2_000_000_000L;
     private static final long STREAM_SILENCE_NANOS = 10_000_000_000L;
+    /** A stream that has taken this long stays open, because on a slow link half of that was the handshake. */
+    private static final long SLOW_STREAM_NANOS = 40_000_000L;
     /** For so many entries, a request says which one they have replaced here. */
     private static final int MAX_REPLACED = 32;
 
@@ -140,6 +142,12 @@ public final class EntryFetcher {
         }
     }
 
+    /** Whether an entry is wanted, and waits for its request. */
+    boolean isQueued(Dot dot) {
+        WantedEntry want = wanted.get(dot);
+        return want != null && want.asking == null;
+    }
+
     /**
      * The entry has arrived, by any way.
      *
@@ -174,12 +182,14 @@ public final class EntryFetcher {
     /** Forgets what was announced long ago. */
     public void forget(Now now) {
         replaced.forget(now, wanted::containsKey);
+        pulls.closeIdle(now);
     }
 
     /** Drops all wanted entries, and ends all requests. */
     public void stop() {
         requests.keySet().forEach(pulls::forget);
         streams.values().forEach(asking -> pulls.abandon(asking.stream));
+        pulls.closeAllIdle();
         wanted.clear();
         waiting.clear();
         requests.clear();
@@ -259,7 +269,7 @@ public final class EntryFetcher {
             asking.wait(now, STREAM_SILENCE_NANOS);
             boolean isRepeated = asking.tries > 0;
             List<Dot> have = isRepeated ? List.of() : Objects.requireNonNull(deltaReceiver).sharedLarge(replacedBy(dots));
-            asking.stream = pulls.stream(holder, dots.list(), have, asking);
+            asking.stream = pulls.stream(now, holder, dots.list(), have, asking);
             streams.put(holder, asking);
         }
         return true;
@@ -400,6 +410,11 @@ public final class EntryFetcher {
         @Override
         public void onProgress(Now now) {
             wait(now, STREAM_SILENCE_NANOS);
+        }
+
+        @Override
+        public boolean keepsStream(Now now) {
+            return now.nanos() - askedNanos >= SLOW_STREAM_NANOS;
         }
 
         /** Queues the dot for another request, unless there is a newer one already. */

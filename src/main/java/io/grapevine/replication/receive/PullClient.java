@@ -15,6 +15,7 @@ import io.grapevine.replication.common.ReplicationOutput;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Fetches entries from peers by {@link Pull} requests: a few small ones by datagram, many or large ones over a stream. */
 public final class PullClient {
@@ -23,6 +24,10 @@ public final class PullClient {
     public static final int DOTS_PER_FRAME = 8_192;
 
     private static final int MAX_DOTS_PER_DATAGRAM = 32;
+    /** Well below the 10 s after which a peer closes a silent stream. */
+    private static final long IDLE_NANOS = 5_000_000_000L;
+
+    private static final int MAX_IDLE = 16;
     private static final int OVERHEAD_BYTES = 16;
     /** The most bytes of a dot with an origin of its own. */
     private static final int DOT_BYTES = Origin.BYTES + 12;
@@ -31,7 +36,12 @@ public final class PullClient {
     private final int payloadBytes;
     private final Map<Integer, PullListener> listeners = new LinkedHashMap<>();
     private final Map<Long, PullStream> streams = new LinkedHashMap<>();
+    /** At most one for each peer. */
+    private final Map<Address, IdleStream> idle = new LinkedHashMap<>();
+
     private int lastRequest;
+
+    private record IdleStream(long stream, long sinceNanos) {}
 
     private static final class PullStream {
         final Address to;
@@ -84,14 +94,39 @@ public final class PullClient {
 
     /** Requests entries over a new stream. */
     public long stream(Address to, List<Dots> dots, PullListener listener) {
-        return stream(to, dots, List.of(), listener);
+        long stream = wire.open(to);
+        streams.put(stream, new PullStream(to, listener, dots, List.of()));
+        return stream;
     }
 
-    /** @param have as in {@link Pull} */
-    public long stream(Address to, List<Dots> dots, List<Dot> have, PullListener listener) {
-        long stream = wire.open(to);
+    /**
+     * Requests entries over the stream that was {@linkplain PullListener#keepsStream kept open}, or over a new one.
+     *
+     * @param have as in {@link Pull}
+     */
+    long stream(Now now, Address to, List<Dots> dots, List<Dot> have, PullListener listener) {
+        closeIdle(now);
+        IdleStream kept = idle.remove(to);
+        long stream = kept == null ? wire.open(to) : kept.stream;
         streams.put(stream, new PullStream(to, listener, dots, have));
+        if (kept != null) {
+            onWritable(stream);
+        }
         return stream;
+    }
+
+    /** Closes the streams that were kept open in vain. */
+    void closeIdle(Now now) {
+        closeIdle(kept -> now.nanos() - kept.sinceNanos >= IDLE_NANOS);
+    }
+
+    void closeAllIdle() {
+        closeIdle(kept -> true);
+    }
+
+    private void closeIdle(Predicate<IdleStream> isOver) {
+        idle.values().stream().filter(isOver).forEach(kept -> wire.close(kept.stream));
+        idle.values().removeIf(isOver);
     }
 
     public void onAnswer(Now now, Address from, PullAnswer answer) {
@@ -102,7 +137,7 @@ public final class PullClient {
     }
 
     public boolean owns(long stream) {
-        return streams.containsKey(stream);
+        return streams.containsKey(stream) || idle.values().stream().anyMatch(kept -> kept.stream == stream);
     }
 
     public void onWritable(long stream) {
@@ -136,6 +171,7 @@ public final class PullClient {
     }
 
     public void onClosed(Now now, long stream) {
+        idle.values().removeIf(kept -> kept.stream == stream);
         PullStream pull = streams.remove(stream);
         if (pull != null) {
             pull.listener.onStreamEnd(now, false);
@@ -151,7 +187,13 @@ public final class PullClient {
 
     private void end(Now now, long stream, boolean whole) {
         PullStream pull = streams.remove(stream);
-        wire.close(stream);
+        if (pull == null
+                || !whole
+                || !pull.listener.keepsStream(now)
+                || idle.size() == MAX_IDLE
+                || idle.putIfAbsent(pull.to, new IdleStream(stream, now.nanos())) != null) {
+            wire.close(stream);
+        }
         if (pull != null) {
             pull.listener.onStreamEnd(now, whole);
         }

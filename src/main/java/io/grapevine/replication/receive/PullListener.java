@@ -19,4 +19,9 @@ public interface PullListener {
      * @param whole whether all dots were answered
      */
     void onStreamEnd(Now now, boolean whole);
+
+    /** Whether a stream that has brought all its answers should stay open for the next request. */
+    default boolean keepsStream(Now now) {
+        return false;
+    }
 }

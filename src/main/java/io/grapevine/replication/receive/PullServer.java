@@ -16,6 +16,7 @@ import io.grapevine.protocol.WireSizes;
 import io.grapevine.replication.common.DotSet;
 import io.grapevine.replication.common.ReplicationOutput;
 import io.grapevine.replication.send.PendingMoves;
+import io.grapevine.replication.send.ReplacedEntries;
 import io.grapevine.replication.send.ReplacedLargeEntries;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ public final class PullServer {
 
     private final OrMap map;
     private final RecentDots recentDots;
+    private final ReplacedEntries patchBases;
     private final ReplacedLargeEntries replaced;
     private final PendingMoves moves;
     private final ReplicationOutput wire;
@@ -62,6 +64,7 @@ public final class PullServer {
     public PullServer(
             OrMap map,
             RecentDots recentDots,
+            ReplacedEntries patchBases,
             ReplacedLargeEntries replaced,
             PendingMoves moves,
             ReplicationOutput wire,
@@ -69,6 +72,7 @@ public final class PullServer {
             long cacheBytes) {
         this.map = map;
         this.recentDots = recentDots;
+        this.patchBases = patchBases;
         this.replaced = replaced;
         this.moves = moves;
         this.wire = wire;
@@ -236,8 +240,8 @@ public final class PullServer {
         }
 
         /**
-         * The entry, or one that was replaced since the peer was told of it: one that {@link RecentDots} still keeps or, over a stream, one with a large value.
-         * A collection that clients change all the time would else never arrive.
+         * The entry, or one that was replaced since the peer was told of it: one that {@link RecentDots} still keeps
+         * or, over a stream, the base of later differences. A value that changes all the time would else never arrive.
          */
         private @Nullable Entry entry(Now now, Dot dot, boolean byDatagram) {
             Entry entry = map.dots().entry(dot);
@@ -245,8 +249,12 @@ public final class PullServer {
                 return entry;
             }
             Entry kept = recentDots.kept(dot);
-            Entry large = kept != null || byDatagram ? null : replaced.get(dot);
-            return large == null || map.live(large.keyHash(), now.nanos()) == null || hasLater(large) ? kept : large;
+            if (kept != null || byDatagram) {
+                return kept;
+            }
+            Entry large = replaced.get(dot);
+            Entry base = large == null ? patchBases.recent(map, dot) : large;
+            return base == null || map.live(base.keyHash(), now.nanos()) == null || hasLater(base) ? null : base;
         }
 
         /**

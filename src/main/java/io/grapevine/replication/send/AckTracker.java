@@ -53,6 +53,10 @@ public final class AckTracker {
                 && now.nanos() - highestNanos < MAX_STREAM_GAP_NANOS;
     }
 
+    boolean isOf(int deltaSession) {
+        return deltaSession == session;
+    }
+
     public void onDelta(Now now, Delta delta) {
         if (delta.session() != session) {
             session = delta.session();

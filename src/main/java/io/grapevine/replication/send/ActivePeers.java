@@ -91,6 +91,13 @@ public final class ActivePeers {
         scheduleSend(to);
     }
 
+    /** Queues a change like one that was lost, so that it does not replace a later change of its key. */
+    void resend(PeerState to, DeltaQueue queue, PendingChange change) {
+        queue.requeue(change);
+        trackUnacknowledged(to);
+        scheduleSend(to);
+    }
+
     /** Some {@link PendingMoves} have ended, so their removals may leave. */
     public void resumeWithheld() {
         for (PeerState peerState : unacknowledged) {
@@ -111,6 +118,13 @@ public final class ActivePeers {
         ackTracker.onDelta(now, delta);
         trackUnacknowledged(from);
         scheduleSend(from);
+    }
+
+    /** As {@link #onDelta}, for one that came earlier. The peer may have left since, or begun another session. */
+    public void onLateDelta(Now now, PeerState from, Delta delta) {
+        if (!from.gone && (from.ackTracker == null || from.ackTracker.isOf(delta.session()))) {
+            onDelta(now, from, delta);
+        }
     }
 
     public void onAck(Now now, PeerState from, DeltaAck ack) {

@@ -153,7 +153,8 @@ final class DeltaFiller {
                 all.add(item);
                 sent.told = sent.entry;
                 sent.isAnnounced = item instanceof Announcement || item instanceof Touch && !sent.isTouch;
-                sent.wasAnnounced = sent.isAnnounced || sent.wasAnnounced && sent.toldSince != 0;
+                long before = sent.toldSince == 0 ? Long.MAX_VALUE : sent.announcedSince;
+                sent.announcedSince = sent.isAnnounced ? Math.min(before, sequence) : before;
                 sent.toldSince = sent.toldSince == 0 ? sequence : sent.toldSince;
                 told.add(sent);
             }

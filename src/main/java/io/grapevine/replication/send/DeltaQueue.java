@@ -179,6 +179,10 @@ public final class DeltaQueue {
         return buffer.offer(now, change);
     }
 
+    void requeue(PendingChange change) {
+        buffer.requeue(change);
+    }
+
     /** Queues the withheld changes whose moves have ended. Returns whether there were any. */
     boolean resumeWithheld() {
         return buffer.resume(moves::withholds);
@@ -484,7 +488,7 @@ public final class DeltaQueue {
             boolean isSame = change.toldSince > 0 && change.toldSince <= late.sent().sequence;
             if (isSame && buffer.remove(change)) {
                 onArrived(now, change);
-            } else if (isSame && !change.wasAnnounced) {
+            } else if (isSame && late.sent().sequence < change.announcedSince) {
                 // The peer has the change, so its replies need not wait for the ack of the retransmission.
                 change.release();
             }

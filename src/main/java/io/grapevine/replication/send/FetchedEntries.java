@@ -6,7 +6,6 @@ import io.grapevine.base.Quorum;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
-import io.grapevine.crdt.RemovalCause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +30,7 @@ public final class FetchedEntries {
         CopyQuery query;
 
         boolean isDone;
-        boolean hasSentWinner;
+        boolean isResent;
 
         FetchQuery(Origin peer, PendingChange change) {
             this.peer = peer;
@@ -97,23 +96,28 @@ public final class FetchedEntries {
     }
 
     /**
-     * An entry that has lost to a concurrent write cannot be fetched any more, and the winner's delta does not name it.
-     * So this node sends the winner with the loser's dot, which lets the peer confirm the loser as dead.
+     * A plain entry that has died cannot be fetched any more, and a concurrent write or removal does not name it. So
+     * its change is sent again, as after a loss: that carries the key's current state and the dead dot, which the peer
+     * can then confirm.
      */
-    private void sendWinner(Now now, OrMap map, ActivePeers peers, FetchQuery query) {
-        PendingChange lost = query.change;
-        if (lost.isTyped() || lost.told == null || map.dots().state(lost.told) != OrMap.State.DEAD) {
+    private void resendIfDead(Now now, OrMap map, ActivePeers peers, FetchQuery query) {
+        PendingChange dead = query.change;
+        if (dead.isTyped() || dead.told == null || map.dots().state(dead.told) != OrMap.State.DEAD) {
             return;
         }
-        Entry winner = map.live(lost.key);
+        query.isResent = true;
         PeerState peer = peerTable.get(query.peer);
-        if (peer != null && winner != null && !winner.origin().equals(map.self())) {
-            PendingChange change =
-                    new PendingChange(lost.key, winner.dot(), List.of(lost.told), RemovalCause.OVERWRITTEN, lost.hops);
-            // The peer probably has the winner, so a long one is only announced.
-            change.told = winner.dot();
-            peers.offer(now, peer, change);
-            query.hasSentWinner = true;
+        DeltaQueue queue = peer == null ? null : peer.deltaQueue;
+        if (peer != null
+                && queue != null
+                && !queue.unacknowledgedKills(dead.key).contains(dead.told)) {
+            PendingChange again = new PendingChange(dead.key, dead.told, dead.kills, dead.cause, dead.hops);
+            again.addDead(dead.told);
+            Entry current = map.live(dead.key);
+            // The peer probably has the current entry, so a long one is only announced.
+            again.told = current == null ? null : current.dot();
+            again.sinceNanos = now.nanos();
+            peers.resend(peer, queue, again);
         }
     }
 
@@ -126,8 +130,8 @@ public final class FetchedEntries {
             PeerState peer = each.isDone && isRemovedPut(map, each.change) ? peerTable.get(each.peer) : null;
             if (peer != null) {
                 peers.offer(now, peer, each.change.part());
-            } else if (!each.isDone && !each.hasSentWinner) {
-                sendWinner(now, map, peers, each);
+            } else if (!each.isDone && !each.isResent) {
+                resendIfDead(now, map, peers, each);
             }
         }
         asked.removeIf(each -> {

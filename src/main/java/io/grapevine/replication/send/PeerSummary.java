@@ -74,7 +74,7 @@ public final class PeerSummary {
         return name;
     }
 
-    Address address() {
+    public Address address() {
         return address;
     }
 

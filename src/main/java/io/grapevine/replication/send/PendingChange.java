@@ -53,8 +53,8 @@ public final class PendingChange {
     int tries;
     /** Whether the peer was last told of the entry by an announcement, and has to fetch it. */
     boolean isAnnounced;
-    /** Whether any delta since {@link #toldSince} only announced the entry, so that its ack proves no delivery. */
-    boolean wasAnnounced;
+    /** The first delta since {@link #toldSince} that only announced the entry. Acks from there on prove no delivery. */
+    long announcedSince = Long.MAX_VALUE;
     /** The answers that wait until the peer has acknowledged this change: mostly one at most. */
     private @Nullable PendingReply heldBack;
     private @Nullable List<PendingReply> moreHeldBack;

@@ -56,6 +56,10 @@ public final class ReplacedEntries {
         leastBytes = payloadBytes / 2;
     }
 
+    public boolean isWorthKeeping(int entryBytes) {
+        return entryBytes >= leastBytes;
+    }
+
     public void add(OrMap map, Entry replaced) {
         int length = replaced.wholeBytes();
         if (length < leastBytes

@@ -51,6 +51,16 @@ final class FreshnessLaws {
         holds(43_200_109, SlowMemberOperator::run);
     }
 
+    /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
+    @Test
+    void busyValuesDoNotMakeANodeBehindASlowLinkStale() {
+        with(3, TestSize.of(1, 8, 100), deployment -> {}, run -> {
+            run.clients.run(25 * SECOND);
+            new SlowFaults(run.deployment).delay(run.machine(2), 150 * MILLI);
+            run.demandNoMarks(() -> run.clients.run(20 * SECOND));
+        });
+    }
+
     /** The distant node is told of the long value, which is gone when it asks for it. */
     @Test
     void aLongValueThatLosesAConflictDoesNotStallItsWrite() {

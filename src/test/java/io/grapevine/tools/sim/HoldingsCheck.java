@@ -107,7 +107,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("OverdueDeltas.bySequence", 64),
             Map.entry("ChangeBuffer.pending", (8 << 20) / 64),
             Map.entry("ReplacedLargeEntries.lastShared", 32),
-            Map.entry("EarlyEdits.edits", 256),
+            Map.entry("EarlyDifferences.waiting", 256),
             Map.entry("DeferredConflicts.arrivals", 42_000),
             Map.entry("Arrival.kills", 512),
             Map.entry("KeptKills.kills", 512),
