@@ -115,6 +115,10 @@
  * connection to the peer, up to 224 KiB. While there is no such connection, entries of up to 64 KiB are cut into
  * datagrams. All others are announced, and then fetched over TCP on the same port number.
  *
+ * <p>A small change to a long entry travels as a patch or an edit of the version that it replaced. If that base is
+ * missing, the difference waits ({@code EarlyDifferences}), and so does its acknowledgement ({@code DeferredAcks}). A
+ * peer serves a version for a while after it was replaced, so that one fetch lets the whole chain of differences apply.
+ *
  * <p>A reply waits for each peer that is in sync ({@code ReplyWaits}), but only briefly for one whose process has
  * ended, because its operating system closes its connections at once. A peer that is still copying the data is not
  * waited for: it compares its data with every ready node before it reports ready.
