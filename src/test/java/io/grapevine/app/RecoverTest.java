@@ -4,6 +4,7 @@ import static io.grapevine.testkit.Patience.soon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.testkit.Slow;
 import java.nio.file.Path;
@@ -67,6 +68,34 @@ final class RecoverTest {
             recover(cluster);
             soon().until(() ->
                     call(cluster, "POST", "/v1/locks/second?ttl=10s", "").startsWith("20"));
+        }
+    }
+
+    @Test
+    void survivorsThatRestartWithoutASeedRecoverTogether(@TempDir Path directory) {
+        try (OperatedCluster cluster = new OperatedCluster(directory, 4, config -> {
+                    config.http().put("whenStale", "refuse");
+                    ArrayNode seeds = config.gossip().withArray("seeds");
+                    seeds.remove(0);
+                    seeds.remove(0);
+                    OperatedCluster.disk(config, directory);
+                })
+                .startAll()) {
+            soon().untilAsserted(() -> assertThat(cluster.run(1, "cluster"))
+                    .contains("Counted for a majority: node-1, node-2, node-3, node-4.\n"));
+            writeAndLock(cluster);
+            cluster.crash(3);
+            cluster.crash(4);
+            cluster.stop(1);
+            cluster.stop(2);
+            cluster.start(1, NodeClock.ofSystem());
+            cluster.start(2, NodeClock.ofSystem());
+
+            soon().untilAsserted(() -> assertThat(cluster.run(1, "recover"))
+                    .startsWith("0 Surviving: node-1, node-2\nTo be given up: node-3, node-4\n"));
+            assertThat(cluster.run(1, "recover", "--confirm")).startsWith("0 ").contains("Given up: node-3, node-4");
+            assertThat(call(cluster, "GET", "/v1/entries/session", "")).isEqualTo("200 ada");
+            soon().until(() -> cluster.http(2).ready() == 200);
         }
     }
 

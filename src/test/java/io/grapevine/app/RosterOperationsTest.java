@@ -136,6 +136,22 @@ final class RosterOperationsTest {
     }
 
     @Test
+    void anAddressFileThatIsDamagedOrCannotBeWrittenStopsNothing() throws IOException {
+        Path file = directory.resolve("node-1-disk/node-1.addresses");
+        try (OperatedCluster cluster = withDisks(2, config -> {}).startAll()) {
+            expect(cluster, "cluster", "majority: node-1, node-2.\n");
+            cluster.stop(1);
+            Files.writeString(file, "damaged");
+            Path obstacle = Files.createDirectories(directory.resolve("node-1-disk/node-1.addresses.tmp/obstacle"));
+
+            expect(cluster.startAll(), "cluster", "majority: node-1, node-2.\n");
+            assertThat(file).hasContent("damaged");
+            Files.delete(obstacle);
+            soon().until(() -> Files.size(file) > "damaged".length());
+        }
+    }
+
+    @Test
     void aNodeWhoseSavesFailTakesPartAndSavesOnceItCan() throws IOException {
         Path obstacle = Files.createDirectories(directory.resolve("node-1-disk/node-1.roster.tmp/obstacle"));
         try (OperatedCluster cluster = withDisks(2, config -> config.gossip().put("forgetAfter", "never"))) {

@@ -198,7 +198,6 @@ final class MembershipOperator {
             run.crash(lost);
         }
         run.pass(LEAVE_NANOS);
-        reseedSurvivors();
         run.recover();
         lost.forEach(this::retire);
         while (servers.size() < MIN_SERVERS) {
@@ -206,19 +205,6 @@ final class MembershipOperator {
         }
         updateSeeds();
         recover();
-    }
-
-    /** Follows the runbook if the plan of {@code recover} lists a running node, which has no running seed. */
-    private void reseedSurvivors() {
-        List<Machine> survivors =
-                servers.stream().filter(deployment.running()::contains).toList();
-        if (run.wouldGiveUpAnyOf(survivors) && survivors.stream().noneMatch(deployment.cluster.seeds::contains)) {
-            deployment.note("makes " + survivors + " the seeds");
-            deployment.cluster.seeds = survivors;
-            run.stop(survivors);
-            run.start(survivors);
-            run.pass(LEAVE_NANOS);
-        }
     }
 
     private void stopServers() {

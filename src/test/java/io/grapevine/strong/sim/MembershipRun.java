@@ -108,13 +108,6 @@ final class MembershipRun {
         }
     }
 
-    /** Whether {@code grapevine recover} at one of these running nodes would give up another one. */
-    boolean wouldGiveUpAnyOf(List<Machine> machines) {
-        return machines.stream()
-                .flatMap(called -> at(called).lostSeats().stream())
-                .anyMatch(lost -> machines.stream().anyMatch(machine -> machine.name.equals(lost)));
-    }
-
     /** Runs {@code grapevine recover} at one node. The survivors have to serve again, with all that they had. */
     void recover() {
         List<Machine> survivors = deployment.running();

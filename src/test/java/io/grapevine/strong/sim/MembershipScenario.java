@@ -95,6 +95,70 @@ final class MembershipScenario {
         });
     }
 
+    @ParameterizedTest(name = "orderly: {0}, further restarts of one: {1}")
+    @CsvSource({"true, 0", "false, 0", "false, 20"})
+    void survivorsThatRestartWithoutASeedFindEachOther(boolean isOrderly, int restartCount) {
+        inCluster(Layout.HOSTS, 5, true, run -> {
+            run.deployment.setSeeds(machines(run, 0, 1, 2));
+            run.deployment.running().forEach(run::writeSnapshot);
+            if (isOrderly) {
+                run.stop(run.deployment.running());
+            } else {
+                run.crash(run.deployment.running());
+            }
+            for (int count = 0; count < restartCount; count++) {
+                run.start(machines(run, 3));
+                run.pass(2 * SECOND);
+                run.crash(machines(run, 3));
+            }
+            run.start(machines(run, 3, 4));
+            recoverWithoutSeeds(run);
+        });
+    }
+
+    @ParameterizedTest(name = "the other survivor has a disk: {0}")
+    @ValueSource(booleans = {false, true})
+    void aSurvivorThatRestartsWithoutASeedFindsOneThatRunsOn(boolean hasDisk) {
+        simulate(Layout.HOSTS, 5, true, run -> {
+            machine(run, 4).hasDisk = hasDisk;
+            form(run);
+            run.deployment.setSeeds(machines(run, 0, 1, 2));
+            run.crash(machines(run, 0, 1, 2, 3));
+            run.pass(LEAVE_NANOS);
+            run.start(machines(run, 3));
+            recoverWithoutSeeds(run);
+        });
+    }
+
+    /** The other cluster has the same name and secret, and its nodes have the names and addresses of two seats. */
+    @ParameterizedTest(name = "the other cluster restarts too: {0}")
+    @ValueSource(booleans = {false, true})
+    void anotherClusterAtRememberedAddressesStaysApart(boolean restarts) {
+        simulate(Layout.HOSTS, 5, true, run -> {
+            form(run);
+            run.stop(run.deployment.running());
+            List<Machine> others = machines(run, 0, 1);
+            List<Machine> survivors = machines(run, 3, 4);
+            others.forEach(run::loseVolume);
+            run.deployment.cluster.dns = asking -> others.contains(asking) ? others : machines(run, 2);
+            // The judges expect one cluster, so time passes without them.
+            run.start(others);
+            run.simulator.run(2 * JOIN_NANOS);
+            at(others.get(0)).put("foreign");
+            if (restarts) {
+                others.forEach(run::writeSnapshot);
+                others.forEach(Machine::powerOff);
+                run.start(others);
+            }
+            run.start(survivors);
+            run.simulator.run(LEAVE_NANOS);
+
+            assertThat(others).allMatch(one -> at(one).shows("foreign") && !at(one).shows(FIRST_KEY));
+            assertThat(survivors).allMatch(one -> at(one).shows(FIRST_KEY) && !at(one).shows("foreign"));
+            assertThat(at(survivors.get(0)).lostSeats()).containsExactly("n1", "n2", "n3");
+        });
+    }
+
     // ---- stops
 
     @ParameterizedTest(name = "{0} of {1} nodes, orderly: {2}, down for {3} s")
@@ -495,6 +559,15 @@ final class MembershipScenario {
                 run.stop(List.of(pods.get(index)));
             }
         }
+    }
+
+    private static void recoverWithoutSeeds(MembershipRun run) {
+        run.pass(3 * SECOND);
+        for (Machine survivor : run.deployment.running()) {
+            assertThat(at(survivor).lostSeats()).as("lost at %s", survivor).isSubsetOf("n1", "n2", "n3");
+        }
+        run.pass(JOIN_NANOS);
+        run.recover();
     }
 
     private static void heal(MembershipRun run) {
