@@ -1,18 +1,10 @@
 package io.grapevine.disk;
 
-import com.google.common.hash.Hashing;
 import com.google.common.io.ByteArrayDataOutput;
 import com.google.common.io.ByteStreams;
-import com.google.common.primitives.Ints;
-import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,8 +24,6 @@ final class RosterFile {
 
     private static final int MAGIC = 0x4756524f;
     private static final int FORMAT = 1;
-    /** Far more than the largest roster. A longer file counts as damaged. */
-    private static final int MAX_BYTES = 4 << 20;
 
     final String cluster;
     final String node;
@@ -77,46 +67,19 @@ final class RosterFile {
 
     /** Replaces the file atomically with synced content. The caller syncs the directory. */
     void write(Path file) throws IOException {
-        Path unfinished = file.resolveSibling(file.getFileName() + ".tmp");
-        Files.deleteIfExists(unfinished);
-        try (FileChannel channel = Directories.createPrivate(unfinished)) {
-            ByteBuffer bytes = ByteBuffer.wrap(encode());
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-        Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    private byte[] encode() {
         ByteArrayDataOutput out = ByteStreams.newDataOutput();
-        out.writeInt(MAGIC);
         out.writeShort(FORMAT);
         out.writeUTF(cluster);
         out.writeUTF(node);
         out.writeShort(snapshots.size());
         snapshots.forEach(out::writeInt);
         out.write(roster);
-        out.writeInt(Hashing.crc32c().hashBytes(out.toByteArray()).asInt());
-        return out.toByteArray();
+        ChecksummedFile.write(file, MAGIC, out.toByteArray());
     }
 
     /** Returns the bytes between the magic number and the checksum. */
     private static DataInputStream verified(Path file) throws IOException {
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(MAX_BYTES);
-        }
-        int end = bytes.length - Integer.BYTES;
-        if (end < Integer.BYTES || Ints.fromByteArray(bytes) != MAGIC) {
-            throw new IOException("it is not a roster file");
-        }
-        if (ByteBuffer.wrap(bytes).getInt(end)
-                != Hashing.crc32c().hashBytes(bytes, 0, end).asInt()) {
-            throw new IOException("its checksum is wrong");
-        }
-        return new DataInputStream(new ByteArrayInputStream(bytes, Integer.BYTES, end - Integer.BYTES));
+        return ChecksummedFile.read(file, MAGIC, "a roster file");
     }
 
     private static String describe(int format) {
