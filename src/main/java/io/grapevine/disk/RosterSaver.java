@@ -1,20 +1,27 @@
 package io.grapevine.disk;
 
 import io.grapevine.driver.NodeDriver;
+import io.grapevine.membership.AddressBook;
 import io.grapevine.roster.Roster;
 import java.io.IOException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a node's roster on disk. It has its own thread, so that no change waits for a snapshot. Thread-safe. */
+/**
+ * Keeps a node's roster and the addresses of its seats on disk. It has its own thread, so that no change waits for a
+ * snapshot. Thread-safe.
+ */
 public final class RosterSaver {
 
     private static final long RETRY_MILLIS = 1_000;
 
     private final NodeDriver driver;
     private final RosterStore store;
+    private final AddressFile addresses;
+    private final AtomicReference<@Nullable AddressBook> unsavedBook = new AtomicReference<>();
     private final ScheduledThreadPoolExecutor thread;
     /** Whether the node waits for a save. Guarded by the node's lock. */
     private boolean isSaving;
@@ -24,6 +31,7 @@ public final class RosterSaver {
     public RosterSaver(NodeDriver driver, SnapshotSettings settings) {
         this.driver = driver;
         this.store = new RosterStore(settings, driver::report);
+        this.addresses = new AddressFile(settings.directory(), settings.name());
         this.thread = new ScheduledThreadPoolExecutor(
                 1, task -> Snapshots.daemon("roster-" + settings.name(), task), new ThreadPoolExecutor.DiscardPolicy());
     }
@@ -35,7 +43,11 @@ public final class RosterSaver {
             driver.run((node, now) -> node.onRosterLost());
         }
         snapshots.beforePublish(store::announce);
-        driver.run((node, now) -> node.restoreRoster(now, loaded, this::save));
+        AddressBook book = addresses.load();
+        driver.run((node, now) -> {
+            node.restoreRoster(now, loaded, this::save);
+            node.restoreAddressBook(book, this::saveBook);
+        });
         var unused = thread.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
@@ -72,7 +84,20 @@ public final class RosterSaver {
         });
     }
 
+    private void saveBook(AddressBook book) {
+        unsavedBook.set(book);
+        thread.execute(this::writeBook);
+    }
+
+    private void writeBook() {
+        AddressBook book = unsavedBook.get();
+        if (book != null && addresses.trySave(book)) {
+            unsavedBook.compareAndSet(book, null);
+        }
+    }
+
     private void retry() {
+        writeBook();
         if ((isUnconfirmed || store.isFailing()) && store.rewrite() && isUnconfirmed) {
             isUnconfirmed = false;
             confirm();

@@ -34,6 +34,7 @@
  *     backup.
  * <li>{@code NAME.roster} has the roster ({@code RosterFile}). It gets the suffix {@code .tmp} while it is written, and
  *     {@code .damaged} or {@code .outdated} if it cannot be used.
+ * <li>{@code NAME.addresses} has the last addresses of the seats ({@code AddressFile}). It is only a hint.
  * <li>{@code NAME.strong} is the directory of the Raft log, and {@code NAME.abandoned.N} has strong keys that were set
  *     aside.
  * </ul>

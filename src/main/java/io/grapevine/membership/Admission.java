@@ -66,6 +66,11 @@ final class Admission {
         return decided || self.compareTo(stranger) < 0;
     }
 
+    /** Whether answers still count. */
+    boolean isOpen() {
+        return !decided;
+    }
+
     long nextNanos() {
         return decided ? Deadlines.NEVER : verdictNanos;
     }

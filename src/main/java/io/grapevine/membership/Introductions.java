@@ -18,7 +18,8 @@ import java.util.Set;
  * same name and secret, which then gets messages that were meant for the member. Neither side may take that for a join.
  *
  * <p>A sender that is not in the member table belongs to this cluster if it has this node as a seed, if it answers as a
- * seed of this node, or if it names this node's origin, which only members learn. Every other sender is a stranger
+ * seed of this node, or if it names this node's origin, which only members learn. The origins of earlier runs
+ * {@linkplain RememberedSeats count too}, both this node's and those of the seats. Every other sender is a stranger
  * until a member passes on its record.
  */
 final class Introductions {
@@ -29,12 +30,14 @@ final class Introductions {
     private final LocalMember self;
     private final MemberTable table;
     private final Seeds seeds;
+    private final RememberedSeats remembered;
     private final Set<Origin> introduced = Collections.newSetFromMap(new LruMap<>(MAX_REMEMBERED));
 
-    Introductions(MembershipContext common, Seeds seeds) {
+    Introductions(MembershipContext common, Seeds seeds, RememberedSeats remembered) {
         this.self = common.self();
         this.table = common.table();
         this.seeds = seeds;
+        this.remembered = remembered;
     }
 
     /** Whether the sender of an envelope with these messages belongs to this cluster. */
@@ -44,7 +47,7 @@ final class Introductions {
         }
         // Build d1f46f1d pings back whoever probes it, along with its ack. That is no ping to a seed.
         boolean isReply = messages.stream().anyMatch(Ack.class::isInstance);
-        if (messages.stream().noneMatch(message -> introduces(message, isReply))) {
+        if (!remembered.hasSeat(sender) && messages.stream().noneMatch(message -> introduces(message, isReply))) {
             return false;
         }
         introduced.add(sender);
@@ -53,7 +56,9 @@ final class Introductions {
 
     private boolean introduces(NodeMessage message, boolean isReply) {
         if (message instanceof Ping ping) {
-            return ping.target() == null ? !isReply : self.origin().equals(ping.target());
+            return ping.target() == null
+                    ? !isReply
+                    : self.origin().equals(ping.target()) || remembered.wasSelf(ping.target());
         }
         return message instanceof Ack ack && seeds.awaits(ack.sequence())
                 || message instanceof Refusal refusal && refusal.refused().equals(self.origin())

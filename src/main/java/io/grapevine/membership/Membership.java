@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -349,6 +350,21 @@ public final class Membership {
         }
     }
 
+    /**
+     * Takes the address book of the previous run.
+     *
+     * @param hasRoster whether that run's roster was loaded. Otherwise the book is discarded
+     * @param saver gets each later version
+     */
+    public void restoreAddressBook(@Nullable AddressBook loaded, boolean hasRoster, Consumer<AddressBook> saver) {
+        parts.remembered.restore(loaded, hasRoster, saver);
+    }
+
+    /** Updates the address book, which lists the members with these names. */
+    public void rememberSeats(List<String> names) {
+        parts.remembered.update(names);
+    }
+
     /** Looks for new processes at the addresses of these members, if that is due. To be called after each input. */
     public void watchForRestarts(Now now, Supplier<List<String>> names) {
         if (mode == Mode.CONNECTED) {
@@ -425,6 +441,10 @@ public final class Membership {
 
     public boolean connected() {
         return mode == Mode.CONNECTED;
+    }
+
+    public AddressBook addressBook() {
+        return parts.remembered.book();
     }
 
     /** This node's own record. */

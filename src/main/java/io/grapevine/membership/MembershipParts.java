@@ -15,6 +15,7 @@ final class MembershipParts {
     final DeadMembers deadMembers;
     final NameConflicts conflicts;
     final Seeds seeds;
+    final RememberedSeats remembered;
     final RestartWatch restarts;
     final Introductions introductions;
     final AddressCheck addressCheck;
@@ -30,8 +31,9 @@ final class MembershipParts {
         conflicts = new NameConflicts(common);
         seeds = new Seeds(nowNanos, common);
         deadMembers = new DeadMembers(common, seeds);
-        restarts = new RestartWatch(nowNanos, common, seeds);
-        introductions = new Introductions(common, seeds);
+        remembered = new RememberedSeats(common);
+        restarts = new RestartWatch(nowNanos, common, seeds, remembered);
+        introductions = new Introductions(common, seeds, remembered);
         addressCheck = new AddressCheck(common);
         admission = new Admission(nowNanos, common.settings());
         rounds = new GossipRounds(nowNanos, common, broadcasts);

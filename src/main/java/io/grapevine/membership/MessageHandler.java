@@ -114,13 +114,19 @@ final class MessageHandler {
         if (!known && asked.tryNow(nowNanos, heard.sender())) {
             outbox.sendRecordAndPing(heard.from(), self.record(), outbox.nextSequence());
         }
+        // A caller of an earlier run takes this one for a stranger until it names the caller's origin.
+        if (!known && parts.remembered.wasSelf(ping.target())) {
+            outbox.send(heard.from(), new Ping(outbox.nextSequence(), heard.sender()));
+        }
     }
 
     private void onAck(long nowNanos, RecordSource heard, int sequence) {
         Origin sender = heard.sender();
         parts.seeds.onReadable(heard.from());
         parts.addressCheck.onAck(nowNanos, heard.from());
-        if (parts.seeds.onAck(sequence, sender)) {
+        // A remembered seat can refuse this node like a seed, so its welcome counts too.
+        if (parts.seeds.onAck(sequence, sender)
+                || parts.admission.isOpen() && parts.remembered.hasSeatAt(heard.from())) {
             parts.admission.onWelcome(nowNanos, sender);
         }
         onProbeAnswer(nowNanos, sender, sequence);

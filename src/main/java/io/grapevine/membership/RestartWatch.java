@@ -1,12 +1,14 @@
 package io.grapevine.membership;
 
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.MembershipMessage.Ping;
 import java.util.List;
 import java.util.function.Supplier;
 
 /**
  * Pings members that may restart without knowing their cluster, as the only seed does if it has no disk. The new
- * process answers as a {@linkplain Introductions stranger}, and is then contacted if its address is a seed.
+ * process answers as a {@linkplain Introductions stranger}, and is then contacted if its address is a seed. One that has
+ * kept its disk recognizes the ping. Members that this run has not met are pinged as {@link RememberedSeats} has them.
  */
 final class RestartWatch {
 
@@ -24,13 +26,15 @@ final class RestartWatch {
     private final MemberTable table;
     private final MembershipOutput outbox;
     private final Seeds seeds;
+    private final RememberedSeats remembered;
     private long fastNanos;
     private long slowNanos;
 
-    RestartWatch(long nowNanos, MembershipContext common, Seeds seeds) {
+    RestartWatch(long nowNanos, MembershipContext common, Seeds seeds, RememberedSeats remembered) {
         this.table = common.table();
         this.outbox = common.outbox();
         this.seeds = seeds;
+        this.remembered = remembered;
         fastNanos = nowNanos;
         slowNanos = nowNanos;
     }
@@ -47,7 +51,16 @@ final class RestartWatch {
             MemberRow member = live != null ? live : table.lastGone(name);
             if (member != null && isDue(nowNanos, member, isSlowPingDue)) {
                 outbox.ping(member, outbox.nextSequence());
+            } else if (member == null && isSlowPingDue) {
+                pingRemembered(name);
             }
+        }
+    }
+
+    private void pingRemembered(String name) {
+        AddressBook.Seat seat = remembered.named(name);
+        if (seat != null && table.liveByAddress(seat.address()) == null) {
+            outbox.send(seat.address(), new Ping(outbox.nextSequence(), seat.origin()));
         }
     }
 

@@ -31,8 +31,8 @@
  *     probe intervals at any size.
  * <li><b>The hash of the member list covers live members only</b>, and a node does not take over the death of a member that it never knew. Dead
  *     members are forgotten at different times; otherwise nobody would ever be.
- * <li><b>A probe is for a member, not for an address.</b> Nodes meet only through seeds and through other members, so
- *     a stranger that has taken over an address joins nothing ({@code Introductions}).
+ * <li><b>A probe is for a member, not for an address.</b> Nodes meet only through seeds, other members and
+ *     {@code RememberedSeats}, so a stranger that has taken over an address joins nothing ({@code Introductions}).
  * <li><b>Names.</b> A lost ping must not cost a live member its name, so its holder is asked several times. At the same address, the later start has
  *     the name, or the node that speaks from there, because clocks can be set back.
  * </ul>

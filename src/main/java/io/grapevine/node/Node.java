@@ -8,6 +8,7 @@ import io.grapevine.base.ResolvedSeed;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.lease.Standby;
+import io.grapevine.membership.AddressBook;
 import io.grapevine.membership.Membership;
 import io.grapevine.membership.MembershipEvent;
 import io.grapevine.membership.Separation;
@@ -386,6 +387,16 @@ public final class Node {
     public void restoreRoster(Now now, @Nullable Roster loaded, @Nullable Consumer<Roster> saver) {
         roster.restore(loaded, saver);
         afterInput(now);
+    }
+
+    /**
+     * Makes the node keep the addresses of the seats on disk. To be called right after {@link #restoreRoster}.
+     *
+     * @param loaded the book of the previous run; null if there is none
+     * @param saver begins to write a book, and must not block. Nothing waits for it
+     */
+    public void restoreAddressBook(@Nullable AddressBook loaded, Consumer<AddressBook> saver) {
+        membership.restoreAddressBook(loaded, roster().current().isFounded(), saver);
     }
 
     /** The roster of an earlier run is unreadable. To be called before {@link #onRestored}. */

@@ -272,6 +272,10 @@ public final class RosterKeeper {
                 coordinate(now);
             }
         }
+        membership.rememberSeats(roster().seated().stream()
+                .filter(row -> !row.isForgotten())
+                .map(Row::name)
+                .toList());
         host.onChange();
     }
 

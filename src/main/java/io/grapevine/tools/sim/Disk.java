@@ -7,6 +7,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.membership.AddressBook;
 import io.grapevine.node.Node;
 import io.grapevine.roster.Roster;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ final class Disk {
     private final long wallMillis;
     private final long clock;
     private final Roster roster;
+    private final AddressBook addressBook;
     /** The process that wrote the snapshot. */
     final ProcessRun writer;
 
@@ -39,6 +41,7 @@ final class Disk {
         this.wallMillis = wallMillis;
         this.clock = clock;
         this.roster = writer.node.roster().current();
+        this.addressBook = writer.node.membership().addressBook();
     }
 
     static Disk written(ProcessRun run, Now now) {
@@ -58,6 +61,7 @@ final class Disk {
     /** Merges the snapshot into a node. Returns how many entries did not fit into its memory. */
     long loadInto(Node node, Now now) {
         node.restoreRoster(now, roster, null);
+        node.restoreAddressBook(addressBook, book -> {});
         SnapshotMerge restoration = node.restore(wallMillis, clock);
         live.forEach(version -> restoration.mergeEntry(now, version));
         dead.forEach((origin, numbers) -> restoration.mergeDead(now, origin, numbers));

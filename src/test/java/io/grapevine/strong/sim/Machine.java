@@ -1,6 +1,7 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
+import io.grapevine.membership.AddressBook;
 import io.grapevine.roster.Roster;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ final class Machine {
     boolean hasFoundDamage;
     /** The content of its roster file. */
     @Nullable Roster roster;
+    /** The content of its address file. */
+    @Nullable AddressBook addressBook;
     final SimulatedDisk disk;
     final Uplink uplink;
 

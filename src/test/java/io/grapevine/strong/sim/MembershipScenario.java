@@ -159,6 +159,27 @@ final class MembershipScenario {
         });
     }
 
+    @ParameterizedTest(name = "at another address: {0}")
+    @ValueSource(booleans = {false, true})
+    void anAddressFileCountsOnlyAtItsAddressAndWithItsRoster(boolean hasMoved) {
+        simulate(Layout.HOSTS, 4, true, run -> {
+            form(run);
+            Machine original = machine(run, 3);
+            run.crash(List.of(original));
+            Machine copy = hasMoved ? run.deployment.addServer() : original;
+            copy.addressBook = original.addressBook;
+            copy.roster = hasMoved ? original.roster : null;
+            run.deployment.cluster.dns = asking -> asking == copy ? List.of(copy) : machines(run, 0, 1, 2);
+            run.deployment.setSeeds(machines(run, 0, 1, 2));
+            run.start(List.of(copy));
+            run.simulator.run(JOIN_NANOS);
+            at(machine(run, 0)).put("later");
+            run.simulator.run(JOIN_NANOS);
+
+            assertThat(at(copy).shows("later")).isFalse();
+        });
+    }
+
     // ---- stops
 
     @ParameterizedTest(name = "{0} of {1} nodes, orderly: {2}, down for {3} s")

@@ -14,6 +14,7 @@ import io.grapevine.disk.strong.AbandonedStates;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.lease.Standby;
+import io.grapevine.membership.AddressBook;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
@@ -52,6 +53,7 @@ final class NodeProcess {
     private static final long DRAIN_NANOS = 10 * SECOND;
     private static final long EXTRA_DRAIN_NANOS = 7 * SECOND;
     private static final long LEAVE_NANOS = 250 * MILLI;
+    private static final long ADDRESS_SAVE_NANOS = 50 * MILLI;
     private static final long POLL_NANOS = 10 * MILLI;
 
     private final SimulatedCluster cluster;
@@ -123,7 +125,10 @@ final class NodeProcess {
         simulator.trace.event(name, () -> "starts with the prefixes " + machine.prefixes + (machine.hasDisk ? " and its disk" : ""));
         mainThread.execute(() -> {
             if (machine.hasDisk) {
-                driver.run((node, now) -> node.restoreRoster(now, machine.roster, this::saveRoster));
+                driver.run((node, now) -> {
+                    node.restoreRoster(now, machine.roster, this::saveRoster);
+                    node.restoreAddressBook(machine.addressBook, this::saveAddressBook);
+                });
                 snapshots().load();
             }
             if (machine.hasDisk && machine.keepsLog) {
@@ -139,6 +144,11 @@ final class NodeProcess {
             machine.roster = roster;
             driver.run(Node::onRosterSaved);
         });
+    }
+
+    /** The delay is fixed, so that the books reach the disk in their order. */
+    private void saveAddressBook(AddressBook book) {
+        mainThread.executeAfter(ADDRESS_SAVE_NANOS, () -> machine.addressBook = book);
     }
 
     private void openLog() {
