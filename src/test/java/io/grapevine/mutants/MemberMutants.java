@@ -87,7 +87,7 @@ final class MemberMutants {
                         .edit("membership/MessageHandler.java", "senderWallMillis <= 0 ? RecordSource.Clock.NOT_SHOWN : RecordSource.clock(", "RecordSource.clock("),
                 Mutant.ofTest("whoever answers a probe is admitted", "node.ReusedAddressScenario",
                                 "aNodeOfAnotherClusterJoinsNothing")
-                        .edit("membership/Introductions.java", "self.origin().equals(ping.target());", "true;"),
+                        .edit("membership/Introductions.java", "remembered.wasSelf(ping.target());", "true;"),
                 Mutant.ofTest("dead members are not forgotten after a day", "membership.ReturnScenario",
                                 "goneMembersAreForgottenAfterADay")
                         .edit("membership/DeadMembers.java", "FORGET_NANOS = 24L *", "FORGET_NANOS = 2_400L *"),

@@ -21,7 +21,7 @@ final class HoldingsCheck implements Consumer<Node> {
 
     /** At most one element for each process that was ever started. */
     private static final Set<String> PROCESSES = Set.of(
-            "Absences.since", "Roster.rows", "Roster.seated", "RosterGossip.unmerged",
+            "Absences.since", "AddressBook.seats", "Roster.rows", "Roster.seated", "RosterGossip.unmerged",
             "SeatPlanner.goneSinceNanos", "SeatPlanner.readySinceNanos",
             "ExpiryHorizon.numbers", "ExpiryRounds.pending", "TouchHandover.transfers",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead",
@@ -53,6 +53,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("RosterGossip.mergedDigests", 64),
             Map.entry("RosterGossip.outgoing", 256),
             Map.entry("RosterGossip.peers", 254),
+            Map.entry("AddressBook.ownOrigins", 64),
             Map.entry("AddressCheck.probers", 3),
             Map.entry("SiblingEvents.ended", 0),
             Map.entry("Admission.refusals", 64),
