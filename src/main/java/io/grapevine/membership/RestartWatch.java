@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Pings members that may restart without knowing their cluster, as the only seed does if it has no disk. The new
- * process answers as a {@linkplain Introductions stranger}, and is then contacted if its address is a seed. One that has
- * kept its disk recognizes the ping. Members that this run has not met are pinged as {@link RememberedSeats} has them.
+ * process answers as a {@linkplain Introductions stranger}, and is then contacted if its address is a seed. One that
+ * has kept its disk recognizes the ping. {@link RememberedSeats} has the members that this run has not met.
  */
 final class RestartWatch {
 
