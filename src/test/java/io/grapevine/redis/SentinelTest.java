@@ -63,6 +63,15 @@ class SentinelTest {
         return primary[0];
     }
 
+    /** A new subscriber gets the events of a recent switch, and the primary can change while a cluster starts. */
+    private static void skipRepeatedEvents(RespClient subscriber) throws IOException {
+        String reply = subscriber.run("PING");
+        while (reply.contains("message")) {
+            reply = subscriber.reply();
+        }
+        assertThat(reply).containsIgnoringCase("pong");
+    }
+
     private static List<GrapevineNode> without(List<GrapevineNode> nodes, GrapevineNode one) {
         return nodes.stream().filter(node -> !node.name().equals(one.name())).toList();
     }
@@ -77,6 +86,8 @@ class SentinelTest {
                 assertThat(atFirst.run("SUBSCRIBE +switch-master")).isEqualTo("[\"subscribe\", \"+switch-master\", :1]");
                 atOther.run("HELLO 3");
                 assertThat(atOther.run("PSUBSCRIBE [-+]sdown")).isEqualTo(">[\"psubscribe\", \"[-+]sdown\", :1]");
+                skipRepeatedEvents(atFirst);
+                skipRepeatedEvents(atOther);
                 Future<Void> stopped = first.stop();
                 String old = "mymaster 127.0.0.1 " + first.redis().port();
                 assertThat(atOther.reply()).isEqualTo(">[\"pmessage\", \"[-+]sdown\", \"+sdown\", \"master " + old + "\"]");
