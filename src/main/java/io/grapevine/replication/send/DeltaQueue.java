@@ -326,14 +326,18 @@ public final class DeltaQueue {
         return lastSentNanos + Math.min(MAX_CORK_NANOS, delay.queuedNanos() / 2);
     }
 
+    /** On any link, the rest of a group follows at once, because only its last delta is acknowledged without delay. */
     private boolean isGroupDue(Now now) {
-        return groupCommit.isDue(now) && isPipelined();
+        return (now.nanos() == lastSentNanos || groupCommit.isDue(now) && isPipelined()) && isAwaited();
     }
 
-    /** Whether a reply waits for a change in the buffer, which must not be empty, and the link is worth pipelining. */
     private boolean isPipelined() {
-        return !GroupCommit.isClockedByAcks(delay.baseNanos(), roundTrip.smoothedNanos())
-                && (hasAwaited || buffer.pending().iterator().next().holdsBack());
+        return !GroupCommit.isClockedByAcks(delay.baseNanos(), roundTrip.smoothedNanos());
+    }
+
+    /** Whether a reply waits for a change in the buffer, which must not be empty. */
+    private boolean isAwaited() {
+        return hasAwaited || buffer.pending().iterator().next().holdsBack();
     }
 
     /**
@@ -618,7 +622,7 @@ public final class DeltaQueue {
         }
         boolean waits = !buffer.isEmpty() && !isOverdue && inFlightDatagrams < window.allowed();
         long next = timeoutAtNanos();
-        if (waits && streamWindow.hasRoom() && isPipelined()) {
+        if (waits && streamWindow.hasRoom() && isPipelined() && isAwaited()) {
             long dueNanos = groupCommit.dueNanos();
             next = Deadlines.earlier(next, mayCork() ? Deadlines.later(dueNanos, corkedUntilNanos()) : dueNanos);
         }

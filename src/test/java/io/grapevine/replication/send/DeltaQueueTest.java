@@ -34,6 +34,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class DeltaQueueTest {
 
@@ -93,6 +95,44 @@ final class DeltaQueueTest {
         next(later);
         next(later);
         assertThat(deltaQueue.next(later)).isNull();
+    }
+
+    /** If the last delta stayed behind, it would wait for an acknowledgement that the peer delays. */
+    @ParameterizedTest
+    @ValueSource(longs = {MILLI / 10, 2 * MILLI, 50 * MILLI})
+    void awaitedChangesLeaveAsOneGroupThatEndsWithAnUrgentDelta(long roundTripNanos) {
+        offer(side.put("measured", "1"));
+        deltaQueue.onAck(NOW, ack(next(NOW.plusNanos(-roundTripNanos))));
+        Now later = NOW.plusNanos(MILLI);
+        offerAwaited(later, "first", 900);
+        offerAwaited(later, "last", 900);
+        assertThat(next(later).urgent()).isFalse();
+        assertThat(next(later).urgent()).isTrue();
+    }
+
+    @Test
+    void onAShortLinkTheNextGroupWaitsForTheAcknowledgement() {
+        inFlightOverARoadOf(MILLI / 10);
+        Now later = NOW.plusNanos(MILLI / 20);
+        offerAwaited(later, "a", 1);
+        assertThat(deltaQueue.next(later)).isNull();
+    }
+
+    @Test
+    void onALongLinkTheNextGroupDoesNotWaitForTheAcknowledgement() {
+        inFlightOverARoadOf(2 * MILLI);
+        Now later = NOW.plusNanos(MILLI / 20);
+        offerAwaited(later, "a", 1);
+        assertThat(next(later).urgent()).isTrue();
+    }
+
+    private void offerAwaited(Now now, String key, int valueBytes) {
+        MapChange put = side.put(key, new byte[valueBytes], VersionedEntry.FOREVER);
+        PendingChange change = new PendingChange(put.key(), Side.dot(put), put.kills(), put.cause(), 0);
+        PendingReply reply = new PendingReply() {};
+        reply.begin();
+        change.holdBack(reply);
+        deltaQueue.offer(now, change);
     }
 
     @Test
