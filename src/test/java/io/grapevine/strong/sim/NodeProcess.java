@@ -70,6 +70,7 @@ final class NodeProcess {
     private final SimulatedLinks links;
     private final ByteKeyCache cache;
     private final Cluster admin;
+    private final Standby standby;
     private final SocketlessPort redis;
     private boolean isAlive = true;
     private boolean isStopping;
@@ -105,8 +106,9 @@ final class NodeProcess {
         this.admin = new Cluster(driver, true);
         this.redis = new SocketlessPort(new RedisService(cache, admin, "1.0.0", null, new ClientCounts()), eventLoops);
         driver.addEventListener(this::onEvent);
+        this.standby = driver.call((node, now) -> node.standby());
         if (machine.allowsStandby) {
-            driver.run((node, now) -> node.standby().allow(0));
+            standby.allow(0);
         }
     }
 
@@ -339,8 +341,9 @@ final class NodeProcess {
         return !isStopping && !isPaused() && admin.probe().ready();
     }
 
+    /** This bypasses the driver, because a call would let a paused node run. */
     Standby.Phase standbyPhase() {
-        return driver.call((node, now) -> node.standby().phase());
+        return standby.phase();
     }
 
     /** Whether the probe that also needs a leader would succeed. */
