@@ -79,6 +79,7 @@ import io.grapevine.replication.send.StreamWindow;
 import io.grapevine.replication.send.UnchangedKeys;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -607,6 +608,11 @@ public final class Replication {
     /** Increases when this node drops a write that it may have acknowledged to a peer. */
     public long lostEntryCount() {
         return map.counts().shed() + deltaReceiver.unappliedCount();
+    }
+
+    /** The entries whose patch or edit has arrived before its base version. */
+    public Set<Dot> dotsAwaitingBase() {
+        return deltaReceiver.dotsAwaitingBase();
     }
 
     public ReplyWaits replies() {

@@ -31,6 +31,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -309,6 +310,10 @@ public final class DeltaReceiver {
     /** Fetches the entries whose edits have waited for too long. */
     public void onWakeup(Now now) {
         earlyDifferences.takeDue(now).forEach(early -> onAnnouncement(now, early.from(), early.difference().announcement()));
+    }
+
+    public Set<Dot> dotsAwaitingBase() {
+        return earlyDifferences.dots();
     }
 
     public long unappliedCount() {

@@ -7,10 +7,12 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Difference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -78,6 +80,10 @@ public final class EarlyDifferences {
             }
         }
         return taken;
+    }
+
+    Set<Dot> dots() {
+        return Collections.unmodifiableSet(waiting.keySet());
     }
 
     /** When {@link #takeDue} has one; {@link Deadlines#NEVER} if there are none. */

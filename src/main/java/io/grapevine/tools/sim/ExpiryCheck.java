@@ -1,7 +1,9 @@
 package io.grapevine.tools.sim;
 
+import io.grapevine.crdt.Dot;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,15 +25,32 @@ final class ExpiryCheck {
      * arrive later.
      */
     private final Map<ProcessRun, Map<WriteRecord, Long>> ends = new LinkedHashMap<>();
+    /** The same for the patches and edits that wait at each process for their base version. */
+    private final Map<ProcessRun, Map<Dot, Long>> earlyEnds = new LinkedHashMap<>();
 
     ExpiryCheck(SimulatedHosts cluster, boolean exact) {
         this.cluster = cluster;
         this.exact = exact;
     }
 
+    /** Notes the route of each patch that waits for its base. The base makes it live, and may take a shorter route. */
+    void onInput(ProcessRun run, WriteHistory ledger, @Nullable ProcessRun from, long transitNanos) {
+        Set<Dot> waiting = run.node.replication().dotsAwaitingBase();
+        Map<Dot, Long> early = earlyEnds.computeIfAbsent(run, of -> new LinkedHashMap<>());
+        early.keySet().removeIf(dot -> !waiting.contains(dot) && run.node.map().dots().entry(dot) == null);
+        for (Dot dot : waiting) {
+            WriteRecord write = ledger.get(dot);
+            if (write != null && write.expires()) {
+                early.computeIfAbsent(dot, of -> end(run, write, from, transitNanos));
+            }
+        }
+    }
+
     /** Notes that the write is live on this node. Returns the latest time at which the node may show it. */
     long onLive(ProcessRun run, WriteRecord write, @Nullable ProcessRun from, long transitNanos) {
-        long end = end(run, write, from, transitNanos);
+        Map<Dot, Long> early = earlyEnds.get(run);
+        Long earlyEnd = early == null ? null : early.remove(write.dot);
+        long end = Math.max(end(run, write, from, transitNanos), earlyEnd == null ? Long.MIN_VALUE : earlyEnd);
         ends.computeIfAbsent(run, of -> new LinkedHashMap<>()).put(write, end);
         write.lastEndNanos = Math.max(write.lastEndNanos, end);
         return end;

@@ -58,6 +58,11 @@ final class KeyCheck {
         return anyShed;
     }
 
+    /** To be called after each input, also if it has changed no key. */
+    void beforeChecks(ProcessRun run, @Nullable ProcessRun from, long transitNanos) {
+        expiryCheck.onInput(run, ledger, from, transitNanos);
+    }
+
     /** Checks a key at a moment at which nothing has arrived. */
     void check(ReplicaView view, int key) {
         check(view, key, null, 0);

@@ -44,6 +44,7 @@ final class ChaosLaws {
     @CsvSource({
         "34, a local entry that was dropped for lack of memory still hid the shared entry below it",
         "47, a node became ready by an exchange that had begun before the peer was ready and so lacked writes",
+        "48, a patch waited for its base and the judge allowed it only the shorter transit time of that base",
         "57, expired entries were freed one after the other for 2 s and the judge took that for a lasting difference",
         "71, a node full of entries that were dead elsewhere had no memory for live ones and never learned what was dead",
         "110, a local put evicted the shared entry of its key and the judge had not counted that eviction yet",
