@@ -102,9 +102,12 @@ public final class Disseminator {
         boolean isLarge = entry != null && entry.largeValue() != null;
         boolean isDirect = isDirect() || isAwaited();
         long olderThan = endsBefore(change, key);
+        Entry kept = entry == null && change.cause() == RemovalCause.REMOVED ? map.live(key) : null;
+        boolean keepsEntry = kept != null && kept.hasKey(key);
         int hops = ownHops();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
-            PendingChange pending = new PendingChange(key, dot, kills, change.cause(), hops).find(found, isLarge);
+            PendingChange pending =
+                    new PendingChange(key, dot, kills, change.cause(), hops).find(found, isLarge).keepEntry(keepsEntry);
             if (isDirect) {
                 pending.endsBefore = olderThan;
                 activePeers.offerOwn(now, peerState, pending);
@@ -113,7 +116,8 @@ public final class Disseminator {
             }
         }
         for (PeerState relay : regions.relays()) {
-            activePeers.offer(now, relay, new PendingChange(key, dot, kills, change.cause(), HAND_ON).find(found, isLarge));
+            PendingChange pending = new PendingChange(key, dot, kills, change.cause(), HAND_ON);
+            activePeers.offer(now, relay, pending.find(found, isLarge).keepEntry(keepsEntry));
         }
         if (dot != null && !isDirect) {
             counters.changesDropped += announcements.addPushed(dot, kills, pushHops()) ? 0 : 1;

@@ -40,6 +40,8 @@ public final class PendingChange {
     private boolean ownsKills;
     /** The dots that were dead when a client removed the key; empty if this node has written it since. */
     List<Dot> removed;
+    /** Whether the change only removes its own dots, such as a late write, while the key keeps its entry. */
+    private boolean keepsEntry;
     /** As {@code Deaths.endsBefore}. It is sent only if the key has no entry by then. */
     long endsBefore;
     RemovalCause cause;
@@ -159,6 +161,11 @@ public final class PendingChange {
         return this;
     }
 
+    PendingChange keepEntry(boolean keeps) {
+        keepsEntry = keeps;
+        return this;
+    }
+
     /** Whether the entry is a version of a value that merges. */
     boolean isTyped() {
         return EntryKind.of(key.bytes(), 0, key.bytes().length) == EntryKind.TYPED;
@@ -202,11 +209,15 @@ public final class PendingChange {
         newer.kills.forEach(this::addDead);
         toldSince = 0;
         isTouch &= newer.isTouch && Objects.equals(entry, newer.entry);
-        entry = newer.entry;
-        found = newer.found;
-        isLarge = newer.isLarge;
-        cause = newer.cause;
-        if (newer.isRemoval()) {
+        if (!newer.keepsEntry) {
+            entry = newer.entry;
+            found = newer.found;
+            isLarge = newer.isLarge;
+            cause = newer.cause;
+        }
+        if (newer.keepsEntry) {
+            removed = kills.stream().filter(dot -> removed.contains(dot) || newer.removed.contains(dot)).toList();
+        } else if (newer.isRemoval()) {
             removed = List.copyOf(kills);
         } else if (newer.entry != null && newer.isOfThisNode()) {
             removed = List.of();

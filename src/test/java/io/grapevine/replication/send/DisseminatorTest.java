@@ -65,6 +65,23 @@ final class DisseminatorTest {
         return put;
     }
 
+    /** The peer would drop the overwritten value before it has the new one, and the key would be missing meanwhile. */
+    @Test
+    void cancellingALateWriteDoesNotReportOverwrittenValuesAsRemoved() {
+        members(2);
+        side.put("a", "overwritten");
+        MapChange current = side.put("a", "current");
+        side.disseminator.onOwnWrite(NOW, current);
+        List<Dot> late = List.of(dot(writer.put("a", "late")));
+        side.map.mergeDead(NOW, late, RemovalCause.REMOVED);
+        side.disseminator.onOwnWrite(NOW, new MapChange(current.key(), null, late, RemovalCause.REMOVED, null));
+
+        Delta sent = requireNonNull(requireNonNull(side.peerState(2).deltaQueue).next(NOW));
+        assertThat(sent.items()).hasSize(2);
+        assertThat(((Write) sent.items().get(0)).kills()).containsAll(current.kills());
+        assertThat(((Deaths) sent.items().get(1)).dots()).isEqualTo(late);
+    }
+
     @Test
     void upTo16MembersAWriteGoesToEachMemberDirectly() {
         members(16);

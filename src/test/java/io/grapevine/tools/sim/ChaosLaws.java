@@ -47,6 +47,7 @@ final class ChaosLaws {
         "48, a patch waited for its base and the judge allowed it only the shorter transit time of that base",
         "57, expired entries were freed one after the other for 2 s and the judge took that for a lasting difference",
         "71, a node full of entries that were dead elsewhere had no memory for live ones and never learned what was dead",
+        "96, a node that cancelled a late write also reported the overwritten values of its key as removed",
         "110, a local put evicted the shared entry of its key and the judge had not counted that eviction yet",
         "136, deferred conflicts took a node past its hard limit until its next input",
         "149, the judge counted expired entries among the visible ones while the nodes were freeing them",
