@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The seeds: addresses at which this node looks for members, for as long as it runs. Seeds where no live member is
- * known are contacted often at first, then every 10 to 30 s.
+ * known are contacted often at first, then every 10 to 30 s. While no seed runs, they are contacted each second,
+ * because one that restarts empty has nobody to ask, and would found a second cluster.
  *
  * <p>A node may be behind several addresses: those of both IP versions, or the loopback address that a hosts file gives
  * the machine's own name. Whoever asks what is missing gets one address for each node.
@@ -448,7 +449,8 @@ final class Seeds {
         asked.put(sequence, address);
         outbox.sendRecordAndPing(address, self.record(), sequence);
         if (Deadlines.isDue(nowNanos, seed.slowNanos)) {
-            seed.nextNanos = Deadlines.after(nowNanos, slowDelay());
+            boolean isAnyRunning = seeds.values().stream().anyMatch(other -> nodeAt(other) != null);
+            seed.nextNanos = Deadlines.after(nowNanos, isAnyRunning ? slowDelay() : LAST_DELAY_NANOS);
         } else {
             seed.nextNanos = Deadlines.after(nowNanos, seed.delayNanos);
             seed.delayNanos = Math.min(2 * seed.delayNanos, LAST_DELAY_NANOS);
