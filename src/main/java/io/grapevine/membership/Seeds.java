@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The seeds: addresses at which this node looks for members, for as long as it runs. Seeds where no live member is
  * known are contacted often at first, then every 10 to 30 s. While no seed runs, they are contacted each second,
- * because one that restarts empty has nobody to ask, and would found a second cluster.
+ * because a seed that restarts without its disk knows no member, and would start a second cluster.
  *
  * <p>A node may be behind several addresses: those of both IP versions, or the loopback address that a hosts file gives
  * the machine's own name. Whoever asks what is missing gets one address for each node.

@@ -209,20 +209,22 @@ public final class PendingChange {
         newer.kills.forEach(this::addDead);
         toldSince = 0;
         isTouch &= newer.isTouch && Objects.equals(entry, newer.entry);
-        if (!newer.keepsEntry) {
-            entry = newer.entry;
-            found = newer.found;
-            isLarge = newer.isLarge;
-            cause = newer.cause;
-        }
+        hops = hops == Disseminator.HAND_ON || newer.hops == Disseminator.HAND_ON
+                ? Disseminator.HAND_ON
+                : Math.min(hops, newer.hops);
         if (newer.keepsEntry) {
             removed = kills.stream().filter(dot -> removed.contains(dot) || newer.removed.contains(dot)).toList();
-        } else if (newer.isRemoval()) {
+            return;
+        }
+        entry = newer.entry;
+        found = newer.found;
+        isLarge = newer.isLarge;
+        cause = newer.cause;
+        if (newer.isRemoval()) {
             removed = List.copyOf(kills);
         } else if (newer.entry != null && newer.isOfThisNode()) {
             removed = List.of();
         }
-        hops = hops == Disseminator.HAND_ON || newer.hops == Disseminator.HAND_ON ? Disseminator.HAND_ON : Math.min(hops, newer.hops);
     }
 
     /** Whether this node has made the change. */

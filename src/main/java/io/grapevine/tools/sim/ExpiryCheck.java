@@ -33,7 +33,10 @@ final class ExpiryCheck {
         this.exact = exact;
     }
 
-    /** Notes the route of each patch that waits for its base. The base makes it live, and may take a shorter route. */
+    /**
+     * Notes the deadline of each patch that waits for its base version. The patch is applied when the base arrives, but
+     * its own transit time counts, which may be longer.
+     */
     void onInput(ProcessRun run, WriteHistory ledger, @Nullable ProcessRun from, long transitNanos) {
         Set<Dot> waiting = run.node.replication().dotsAwaitingBase();
         Map<Dot, Long> early = earlyEnds.computeIfAbsent(run, of -> new LinkedHashMap<>());

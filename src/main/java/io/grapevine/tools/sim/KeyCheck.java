@@ -58,8 +58,8 @@ final class KeyCheck {
         return anyShed;
     }
 
-    /** To be called after each input, also if it has changed no key. */
-    void beforeChecks(ProcessRun run, @Nullable ProcessRun from, long transitNanos) {
+    /** To be called after each input, before its keys are checked, and even if it has changed none. */
+    void onInput(ProcessRun run, @Nullable ProcessRun from, long transitNanos) {
         expiryCheck.onInput(run, ledger, from, transitNanos);
     }
 

@@ -161,7 +161,7 @@ final class Oracle {
         if (run.node.map().counts().shed() > 0 || run.roomless > 0) {
             keyCheck.onShed();
         }
-        keyCheck.beforeChecks(run, from, transitNanos);
+        keyCheck.onInput(run, from, transitNanos);
         long digest = run.node.map().digest();
         boolean changed = digest != view.digest || !view.looked;
         if (!changed && cluster.nanos() < view.nextEndNanos) {
