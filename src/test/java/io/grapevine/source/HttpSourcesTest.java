@@ -176,10 +176,13 @@ final class HttpSourcesTest {
     void anOldValueStandsInForAServiceThatFails() throws IOException {
         VALUES.put("/old/a", "1");
         assertThat(cluster.client(0).get("old/a")).isEqualTo("1");
-        assertThat(cluster.client(0).get("old/a")).isEqualTo("1");
-        assertThat(UNCHANGED).hasPositiveValue();
+        // The TTL is a millisecond, and several reads can fit into that.
+        int unchangedBefore = UNCHANGED.get();
+        Patience.soon().until(() -> {
+            assertThat(cluster.client(0).get("old/a")).isEqualTo("1");
+            return UNCHANGED.get() > unchangedBefore;
+        });
         isBroken = true;
-        // Its ttl is a millisecond.
         Patience.soon().until(() -> !call(0, "GET", "/v1/entries/old/a").header("Cache-Status").equals("grapevine; hit"));
         Answer stale = call(0, "GET", "/v1/entries/old/a");
         assertThat(stale.header("Cache-Status")).isEqualTo("grapevine; fwd=stale");
