@@ -25,21 +25,41 @@ public final class ChunkedBytes {
     /** With the header of the array, a chunk takes 32 KiB. */
     static final int CHUNK_BYTES = (32 << 10) - 16;
 
+    private static final byte[] NO_BYTES = {};
+
     private final byte[][] chunks;
     private final int length;
     private volatile @Nullable WeakReference<byte[]> joined;
 
-    private ChunkedBytes(byte[] bytes) {
-        length = bytes.length;
+    private ChunkedBytes(byte[] prefix, byte[] bytes, int from, int to) {
+        length = prefix.length + to - from;
         chunks = new byte[(length - 1) / CHUNK_BYTES + 1][];
-        for (int i = 0; i < chunks.length; i++) {
-            chunks[i] = Arrays.copyOfRange(bytes, i * CHUNK_BYTES, Math.min(length, (i + 1) * CHUNK_BYTES));
+        chunks[0] = Arrays.copyOf(prefix, CHUNK_BYTES);
+        System.arraycopy(bytes, from, chunks[0], prefix.length, CHUNK_BYTES - prefix.length);
+        for (int i = 1; i < chunks.length; i++) {
+            int start = from - prefix.length + i * CHUNK_BYTES;
+            chunks[i] = Arrays.copyOfRange(bytes, start, Math.min(to, start + CHUNK_BYTES));
         }
     }
 
     /** Returns the array itself if it is short, and otherwise a copy in chunks. */
     public static Object store(byte[] bytes) {
-        return bytes.length <= MAX_ARRAY_BYTES ? bytes : new ChunkedBytes(bytes);
+        return bytes.length <= MAX_ARRAY_BYTES ? bytes : of(NO_BYTES, bytes, 0, bytes.length);
+    }
+
+    /**
+     * Copies a prefix, and the bytes from {@code from} (inclusive) to {@code to} (exclusive), straight into chunks.
+     *
+     * @param prefix must fit into one chunk
+     * @throws IllegalArgumentException if {@link #store} would keep so few bytes in one array
+     */
+    public static ChunkedBytes of(byte[] prefix, byte[] bytes, int from, int to) {
+        Objects.checkFromToIndex(from, to, bytes.length);
+        int length = prefix.length + to - from;
+        if (length <= MAX_ARRAY_BYTES) {
+            throw new IllegalArgumentException("chunks hold more than " + MAX_ARRAY_BYTES + " bytes, not " + length);
+        }
+        return new ChunkedBytes(prefix, bytes, from, to);
     }
 
     public static int length(Object stored) {

@@ -1,5 +1,6 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Now;
 import io.grapevine.store.KeyIndex;
@@ -60,6 +61,10 @@ final class OwnWrites {
     // ---- puts
 
     MapChange put(Now now, Key key, String contentType, byte[] value, long leftNanos) {
+        if (value.length > ChunkedBytes.MAX_ARRAY_BYTES) {
+            ChunkedBytes chunks = ChunkedBytes.of(key.pack(contentType, new byte[0]), value, 0, value.length);
+            return put(now, key, ChunkedBytes.prefix(chunks), chunks, leftNanos, false, 0, List.of());
+        }
         byte[] block = EntryBlock.pack(key, contentType, value);
         return put(now, key, block, block, leftNanos, false, 0, List.of());
     }

@@ -2,6 +2,7 @@ package io.grapevine.protocol;
 
 import com.google.common.base.Utf8;
 import io.grapevine.base.CheckedBytes;
+import io.grapevine.base.ChunkedBytes;
 import io.grapevine.base.Origin;
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import java.nio.charset.StandardCharsets;
@@ -171,6 +172,19 @@ final class ByteReader extends CheckedBytes<MalformedDatagramException> {
         countMemory(DecodeMemoryLimit.bytes(count));
         position += count;
         return Arrays.copyOfRange(bytes, position - count, position);
+    }
+
+    /** As {@link #bytes}, for more than {@link ChunkedBytes#MAX_ARRAY_BYTES}. */
+    ChunkedBytes chunkedBytes(int count) throws MalformedDatagramException {
+        int from = skip(count);
+        countMemory(DecodeMemoryLimit.bytes(count));
+        return ChunkedBytes.of(new byte[0], bytes, from, position);
+    }
+
+    /** Copies the next bytes without consuming them. They do not count as memory, so the caller must not keep them. */
+    byte[] peek(int count) throws MalformedDatagramException {
+        require(count);
+        return Arrays.copyOfRange(bytes, position, position + count);
     }
 
     /** Reads a length and that many bytes of UTF-8. Refuses control characters, because texts from peers are logged. */

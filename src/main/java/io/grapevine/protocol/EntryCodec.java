@@ -7,6 +7,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,12 +148,25 @@ final class EntryCodec {
         long leftNanos = readLeft(in);
         long length = readLength(in, MAX_BLOCK_BYTES);
         long touch = readTouch(in, length);
-        byte[] block = in.bytes(blockBytes(length));
+        Object block = readBlock(in, blockBytes(length));
+        return VersionedEntry.of(dot, timestamp, touch, leftNanos, block).createdAt(in.nextCreation());
+    }
+
+    /** Reads a long block straight into chunks, unless it is a typed value, whose parser needs one array. */
+    private static Object readBlock(ByteReader in, int length) throws MalformedDatagramException {
+        if (length <= ChunkedBytes.MAX_ARRAY_BYTES) {
+            return requireWellFormed(in, in.bytes(length));
+        }
+        byte[] head = requireWellFormed(in, in.peek(EntryBlock.HEAD_BYTES));
+        return EntryBlock.kind(head) == EntryKind.TYPED ? in.bytes(length) : in.chunkedBytes(length);
+    }
+
+    private static byte[] requireWellFormed(ByteReader in, byte[] block) throws MalformedDatagramException {
         if (!isWellFormed(block)) {
             throw in.malformed(
                     "a block with wrong lengths, a key that is not UTF-8, or control characters in its content type");
         }
-        return VersionedEntry.of(dot, timestamp, touch, leftNanos, block).createdAt(in.nextCreation());
+        return block;
     }
 
     private static boolean isWellFormed(byte[] block) {

@@ -46,6 +46,21 @@ final class ChunkedBytesLaws {
     }
 
     @Test
+    void aPrefixAndARangeGiveTheChunksOfTheirConcatenation() {
+        byte[] source = bytes(7 * CHUNK_BYTES);
+        for (int i = 0; i < 200; i++) {
+            byte[] prefix = bytes(nearBoundary(CHUNK_BYTES));
+            int from = random.nextInt(CHUNK_BYTES);
+            int length = Math.max(MAX_ARRAY_BYTES + 1, nearBoundary(6 * CHUNK_BYTES));
+            int count = length - prefix.length;
+            byte[] whole = ByteBuffer.allocate(length).put(prefix).put(source, from, count).array();
+            ChunkedBytes chunks = ChunkedBytes.of(prefix, source, from, from + count);
+            assertThat(ChunkedBytes.array(chunks)).isEqualTo(whole);
+            assertThat(ContentHash.ofStored(chunks)).isEqualTo(ContentHash.of(whole));
+        }
+    }
+
+    @Test
     void theOrderIsThatOfTheArrays() {
         for (byte[] array : arrays) {
             Object stored = ChunkedBytes.store(array);

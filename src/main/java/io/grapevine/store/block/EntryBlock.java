@@ -16,6 +16,8 @@ public interface EntryBlock {
 
     int HEADER_BYTES = 3;
     int MAX_CONTENT_TYPE_BYTES = 255;
+    /** This many bytes of a block include all that precedes its value, also with an {@link EscapedKey}. */
+    int HEAD_BYTES = 4 << 10;
     /** The bit that makes an ASCII letter a lower-case one. */
     int LOWER_CASE = 0x20;
     /** The longest value that a client can write. A node's {@code maxValueBytes} and {@code maxCollectionBytes} may be lower. */
