@@ -320,7 +320,7 @@ public final class StrongService {
             return new StrongView(group == null ? 0 : group.generation(), leader == null ? null : node.members().get(leader.origin()),
                     leader != null && leader.origin().equals(replica.origin()), leader == null ? 0 : leader.term(),
                     replica.voters().stream().map(Voter::name).sorted().toList(), state.index(),
-                    state.prefixes().active(), malformed().count());
+                    state.prefixes().active(), malformed().count(), peers.hearsMajorityOf(replica.voters()));
         });
     }
 

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param appliedIndex up to which this node has applied the log
  * @param texts the prefixes that are in force with their exceptions, in the syntax of {@link KeyPrefixes}
  * @param malformedCount how many messages and requests this node could not decode
+ * @param hearsMajority whether this node is in touch with a majority of the voters
  */
 public record StrongView(long generation, @Nullable MemberRecord leader, boolean isLeader, int term, List<String> voters, long appliedIndex, List<String> texts,
-        long malformedCount) {
+        long malformedCount, boolean hearsMajority) {
 
     /** The prefixes that are in force. */
     public List<String> prefixes() {

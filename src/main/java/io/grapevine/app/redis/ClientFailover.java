@@ -78,7 +78,8 @@ final class ClientFailover {
             MemberRecord self = node.members().self();
             List<MemberRecord> others = node.members().living().stream().filter(member -> !member.origin().equals(self.origin())).toList();
             StrongView group = strong.view();
-            return new LocalView(self, node.readiness(now).ready(), others, group.leader(), group.leader() == null && hasMajorityLeft(group.voters(), node.members()));
+            return new LocalView(self, node.readiness(now).ready(), others, group.leader(),
+                    group.leader() == null && hasMajorityLeft(group.voters(), node.members()), group.hearsMajority());
         });
     }
 

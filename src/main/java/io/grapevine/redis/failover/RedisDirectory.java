@@ -203,9 +203,11 @@ public final class RedisDirectory {
         others.sort(Comparator.comparing(RedisNode::name));
         RedisNode primary = choice.choose(nanos, candidates, quorum(view, leaderNode), leaderNode);
         boolean isGone = primary != null && !primary.hasAddressOf(self) && others.stream().noneMatch(primary::hasAddressOf);
+        // The majority may have replaced a primary that this node still reaches, or this node itself.
+        boolean isInDoubt = isGone || primary != null && !view.hearsMajority();
         boolean isNamed = primary != null && primary.name().equals(self.name())
                 || watches.values().stream().anyMatch(watch -> watch.isReachable(nanos) && watch.names(self.name()));
-        publish(new Topology(self, primary, choice.nearest(self), others, isGone && choice.isWaiting(), isNamed));
+        publish(new Topology(self, primary, choice.nearest(self), others, isInDoubt && choice.isWaiting(), isNamed));
         announce(own.naming(primary));
     }
 

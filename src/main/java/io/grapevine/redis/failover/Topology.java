@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param primary the one that clients should use; null if there is none
  * @param nearest this node while it can serve clients, and else the primary
  * @param others those that this node reaches, ready or not, by their names
- * @param isSwitching whether the primary is gone, and an election is about to name the next one. That lasts for a few seconds at most
+ * @param isSwitching whether this node has lost the primary or the majority of the voters, and waits for the outcome
+ *     of an election. That lasts for a few seconds at most
  * @param isNamed whether this node, or one that it reaches, takes this node for the primary
  */
 public record Topology(RedisNode self, @Nullable RedisNode primary, @Nullable RedisNode nearest, List<RedisNode> others, boolean isSwitching, boolean isNamed) {

@@ -17,9 +17,11 @@
  * <ul>
  * <li>Without the leader of the strong keys in a region, its primary is the node that has been ready longest. Sentinels
  *     list up to eight other sentinels, and as many replicas.
- * <li>During an election, sentinels delay their replies so that clients switch only once. Each publishes
- *     {@code +sdown}, {@code +switch-master} and {@code +slave}, and repeats a switch for clients that subscribe soon
- *     after it.
+ * <li>A sentinel that has lost the primary or the majority of the voters delays its replies during the election, so
+ *     that clients switch only once, and never to a deposed leader. A ready node does not delay those for the name
+ *     {@code local}.
+ * <li>Each sentinel publishes {@code +sdown}, {@code +switch-master} and {@code +slave}, and repeats a switch for
+ *     clients that subscribe soon after it.
  * <li>On SIGTERM, the sentinels switch first. The node keeps serving for another 2 s, and closes its sentinel port
  *     last.
  * <li>A node that is cut off from the leader answers {@code CKQUORUM} with {@code NOQUORUM}, disconnects its Sentinel

@@ -3,6 +3,7 @@ package io.grapevine.redis.sentinel;
 import io.grapevine.redis.failover.RedisNode;
 import io.grapevine.redis.failover.Topology;
 import io.grapevine.redis.resp.Reply;
+import io.grapevine.redis.resp.Request;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
@@ -35,6 +36,7 @@ public final class Sentinel {
     private long lastEventsNanos;
     private long lastClientId;
     private boolean isSwitching;
+    private boolean isReady;
 
     public Sentinel(EventLoop loop, String nodeName, String masterName) {
         this.loop = loop;
@@ -70,6 +72,7 @@ public final class Sentinel {
             }
             boolean wasSwitching = isSwitching;
             isSwitching = topology.isSwitching();
+            isReady = topology.self().isReady();
             if (wasSwitching && !isSwitching) {
                 List.copyOf(connections).forEach(SentinelConnection::resume);
             }
@@ -93,11 +96,12 @@ public final class Sentinel {
     }
 
     /**
-     * Whether questions have to wait for the end of an election. The address of the dead leader would only give clients errors, and that of another node would make them
-     * move twice, the second time with commands in flight.
+     * Whether a command has to wait for the end of an election. The address of the old leader would only give clients
+     * errors, and that of another node would make them move twice, the second time with commands in flight. A ready
+     * node is its own answer for {@link #LOCAL}.
      */
-    boolean isSwitching() {
-        return isSwitching;
+    boolean delays(Request command) {
+        return isSwitching && command.is(0, "sentinel") && !(isReady && command.count() == 3 && command.is(2, LOCAL));
     }
 
     /** Whether it can name the master that all sentinels share. */

@@ -76,7 +76,7 @@ final class SentinelConnection extends ChannelInboundHandlerAdapter {
     private boolean runCommands(Reply reply) {
         try {
             while (isWaiting || reader.next()) {
-                isWaiting = sentinel.isSwitching() && reader.refusal() == null && reader.request().is(0, "sentinel");
+                isWaiting = reader.refusal() == null && sentinel.delays(reader.request());
                 if (isWaiting) {
                     break;
                 }

@@ -110,6 +110,11 @@ public final class Peers {
         return clock.nanos() - heardNanos.getOrDefault(name, 0L);
     }
 
+    /** Whether more than half of these voters are in touch. This node is in touch with itself. */
+    public boolean hearsMajorityOf(List<Voter> voters) {
+        return 2 * voters.stream().filter(voter -> of(voter) != null).count() > voters.size();
+    }
+
     /** Whether a voter is in touch, and able to acknowledge records. */
     public boolean acknowledges(Voter voter) {
         Status status = of(voter);
