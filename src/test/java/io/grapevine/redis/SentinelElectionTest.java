@@ -47,8 +47,9 @@ final class SentinelElectionTest {
 
             try (RespClient client = new RespClient(leader.sentinel().port())) {
                 network.cut((from, to) -> false, node -> true);
-                soon().until(() -> !Cluster.client(leader).cluster().at("/strong/leader").isTextual()
-                        && client.run("INFO sentinel").contains("sentinels=1"));
+                soon().until(() ->
+                        !Cluster.client(leader).cluster().at("/strong/leader").isTextual()
+                                && client.run("INFO sentinel").contains("sentinels=1"));
                 assertThat(client.run(ASK_FOR + "mymaster")).isEqualTo("null");
 
                 network.heal();
@@ -61,7 +62,8 @@ final class SentinelElectionTest {
         for (GrapevineNode node : cluster.nodes()) {
             try (RespClient client = new RespClient(node.sentinel().port())) {
                 String info = client.run("INFO sentinel");
-                if (info.contains("name=mymaster,status=ok,address=127.0.0.1:" + node.redis().port() + ",")
+                if (info.contains("name=mymaster,status=ok,address=127.0.0.1:"
+                                + node.redis().port() + ",")
                         && info.contains("sentinels=3")) {
                     return Optional.of(node);
                 }

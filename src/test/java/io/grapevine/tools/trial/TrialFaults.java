@@ -79,6 +79,11 @@ final class TrialFaults {
         return last == null ? "before the first fault" : Duration.between(last.getKey(), time).toMillis() + " ms after " + last.getValue();
     }
 
+    /** Lists the faults that began in the half minute before a time. A judge decides seconds after the event. */
+    Map<Instant, String> shortlyBefore(Instant time) {
+        return history.subMap(time.minusSeconds(30), time);
+    }
+
     private void happen(Kind kind, int node) throws InterruptedException {
         history.put(Instant.now(), "node-" + (node + 1) + " " + kind);
         NodeProcess process = nodes.process(node);

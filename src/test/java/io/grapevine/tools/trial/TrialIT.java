@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -95,6 +96,10 @@ final class TrialIT {
             String report = String.join("\n", TrialReport.lines(result));
             System.err.println(report);
             Judges judges = trial.judges();
+            judges.verdicts().stream()
+                    .map(Verdict::firstFault)
+                    .filter(Objects::nonNull)
+                    .forEach(time -> System.err.println("trial: before " + time + ": " + faults.shortlyBefore(time)));
             System.err.println("trial: " + judges.oneOrder().swapCount() + " writes with If-Match succeeded");
             Elections elections = nodes.elections();
             System.err.println("trial: " + elections.summary());
