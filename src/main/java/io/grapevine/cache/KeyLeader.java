@@ -57,6 +57,11 @@ public interface KeyLeader {
         return false;
     }
 
+    /** Whether this node has acknowledged a write to a key that its own copy may still lack. */
+    default boolean lacksOwnWrite(byte[] address) {
+        return false;
+    }
+
     /**
      * Begins a barrier for reads.
      *

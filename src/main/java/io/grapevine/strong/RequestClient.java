@@ -131,6 +131,7 @@ final class RequestClient {
     /** Answers whose effects this node has not applied yet. A client that gets one may read them here next. */
     private final Deque<Held> held = new ArrayDeque<>();
     private final RequestWindow<Call> window = new RequestWindow<>();
+    private final UnappliedWrites unapplied = new UnappliedWrites();
     private int slotCount;
     private long lastNumber;
     /** The highest commit index in an answer of the last target's group. */
@@ -251,7 +252,10 @@ final class RequestClient {
             foundNanos = nanos.getAsLong();
         }
         boolean isNew = !leader.equals(target);
-        answeredIndex = lastTarget != null && lastTarget.group.equals(leader.group) ? answeredIndex : 0;
+        if (lastTarget != null && !lastTarget.group.equals(leader.group)) {
+            answeredIndex = 0;
+            unapplied.clear();
+        }
         target = leader;
         lastTarget = leader;
         if (isNew || hasUnsent) {
@@ -272,6 +276,10 @@ final class RequestClient {
     /** An index that covers all requests which this node has seen answered, even if it has not applied them yet. */
     long answeredIndex() {
         return Math.max(answeredIndex, state.index());
+    }
+
+    UnappliedWrites unapplied() {
+        return unapplied;
     }
 
     boolean hasLeader() {
@@ -302,7 +310,7 @@ final class RequestClient {
         }
         call.write.onVerdict(answer.verdict());
         hasAnswerSinceOutage |= target != null;
-        if (call.sentTo != null && lastTarget != null && call.sentTo.group.equals(lastTarget.group)) {
+        if (isOfLastGroup(call)) {
             answeredIndex = Math.max(answeredIndex, answer.index());
         }
         close(call);
@@ -319,8 +327,16 @@ final class RequestClient {
         return true;
     }
 
+    /** Indexes of different groups cannot be compared. */
+    private boolean isOfLastGroup(Call call) {
+        return call.sentTo != null && lastTarget != null && call.sentTo.group.equals(lastTarget.group);
+    }
+
     /** Passes on the answers whose effects have arrived. */
     void releaseApplied() {
+        if (lastTarget != null && state.isOf(lastTarget.group)) {
+            unapplied.onApplied(state.index());
+        }
         while (!held.isEmpty() && (held.element().answer.index() <= state.index() || clock.nanos() - held.element().sinceNanos > APPLY_NANOS)) {
             Held next = held.remove();
             release(next.call, next.answer);
@@ -344,6 +360,9 @@ final class RequestClient {
         boolean isApplied = answer.index() <= state.index() && call.sentTo != null && state.isOf(call.sentTo.group);
         boolean hasFailed = call.isBarrier && !isApplied;
         boolean isLeaderLost = target == null || !target.equals(call.sentTo);
+        if (!isApplied && !call.isBarrier && isOfLastGroup(call)) {
+            unapplied.onEarlyAnswer(answer.index());
+        }
         StrongService.Callback callback = call.callback;
         if (hasFailed && isLeaderLost && !call.isCancelled && callback != null) {
             submit(call.commands.bytes(), call.kind, call.deadlineNanos, callback);

@@ -308,6 +308,10 @@ public final class StrongService {
         return tracker.target() != null;
     }
 
+    public UnappliedWrites unapplied() {
+        return client.unapplied();
+    }
+
     /** Why requests do not run, in words for people. */
     public String problem() {
         return driver.call((node, now) -> tracker.problem());

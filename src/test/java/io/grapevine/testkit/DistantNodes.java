@@ -34,6 +34,8 @@ public final class DistantNodes implements AutoCloseable {
     private final List<Closeable> open = new ArrayList<>();
     private volatile BiPredicate<Integer, Integer> dropsDatagrams = (from, to) -> false;
     private volatile IntPredicate stallsStreams = node -> false;
+    /** How many bytes a stream still passes before it stalls. */
+    private volatile long passedBeforeStall;
     private volatile CountDownLatch healed = new CountDownLatch(0);
 
     /**
@@ -72,8 +74,16 @@ public final class DistantNodes implements AutoCloseable {
      */
     public void cut(BiPredicate<Integer, Integer> datagrams, IntPredicate streams) {
         healed = new CountDownLatch(1);
+        passedBeforeStall = 0;
         dropsDatagrams = datagrams;
         stallsStreams = streams;
+    }
+
+    /** Stalls only the streams to a node that carry more than so many bytes from now on, as congestion does. */
+    public void congest(int node, long bytes) {
+        healed = new CountDownLatch(1);
+        passedBeforeStall = bytes;
+        stallsStreams = acceptor -> acceptor == node;
     }
 
     public void heal() {
@@ -171,9 +181,11 @@ public final class DistantNodes implements AutoCloseable {
         });
         start("writes a stream", () -> {
             try {
+                long passed = 0;
                 for (Late next = late.take(); next.bytes.length > 0; next = late.take()) {
                     next.await();
-                    if (stallsStreams.test(node)) {
+                    passed = stallsStreams.test(node) ? passed + next.bytes.length : 0;
+                    if (passed > passedBeforeStall) {
                         healed.await();
                     }
                     to.getOutputStream().write(next.bytes);

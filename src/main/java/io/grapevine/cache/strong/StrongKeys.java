@@ -153,6 +153,12 @@ public final class StrongKeys implements KeyLeader, AtomicKeys.Holder {
         return present != null && present.hasLeader();
     }
 
+    @Override
+    public boolean lacksOwnWrite(byte[] address) {
+        StrongService present = service;
+        return present != null && present.unapplied().includes(ByteKeyCache.keyOf(address));
+    }
+
     /** As {@link StrongService#probeFailure}. Takes the node's lock. */
     public @Nullable String probeFailure() {
         StrongService present = service;

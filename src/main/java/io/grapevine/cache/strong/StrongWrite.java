@@ -112,7 +112,12 @@ final class StrongWrite {
             switch (reply.verdict()) {
                 case CHANGED -> decide(reply.result().entry(), true);
                 case NOT_STRONG -> route();
-                default -> onRun.accept(reply.result());
+                default -> {
+                    if (service.unapplied().isLagging() && write.kind != EntryWrite.Kind.CHECK) {
+                        service.unapplied().add(ByteKeyCache.keyOf(write.address));
+                    }
+                    onRun.accept(reply.result());
+                }
             }
         }));
     }

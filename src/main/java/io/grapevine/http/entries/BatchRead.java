@@ -80,8 +80,13 @@ final class BatchRead {
 
     private void readHere(List<BatchItem> items) {
         long nanos = cache.nanos();
+        boolean isStale = exchange.response().headers().contains(ConsistencyHeaders.STALE);
         for (BatchItem item : items) {
-            onRead(item, cache.getMerged(item.key, nanos));
+            if (isStale && cache.owners().leader().lacksOwnWrite(item.key)) {
+                results.refuse(item, 503, StrongRead.LACKS_OWN_WRITE);
+            } else {
+                onRead(item, cache.getMerged(item.key, nanos));
+            }
         }
         load(0);
     }

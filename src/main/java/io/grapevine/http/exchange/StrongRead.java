@@ -10,10 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One plain read of strong keys. It waits until this node has all acknowledged writes, and asks the leader for the
- * entry if this node lags. Only without a leader does it return the local copy, which it marks as stale.
+ * entry if this node lags. Only without a leader does it return the local copy, which it marks as stale, or
+ * refuses if it lacks a write that this node has acknowledged.
  * {@link ConsistentRequests} answers the reads that must be refused then. For the event loop of the request.
  */
 public final class StrongRead {
+
+    /** The reason to refuse the local copy of a key. */
+    public static final String LACKS_OWN_WRITE = "this node has no leader of the strong keys, and its copy of this key"
+            + " lacks a write that it has acknowledged; retry, or ask another node";
 
     /** How long a read waits for a new leader if it loses the one that it began with. */
     private static final long ELECTION_MILLIS = 1_000;
@@ -99,7 +104,10 @@ public final class StrongRead {
     }
 
     private void check() {
-        if (exchange.isClosed() || acceptsLag || !cache.owners().leader().hasLeader()) {
+        boolean hasLeader = cache.owners().leader().hasLeader();
+        if (!hasLeader && key != null && cache.owners().leader().lacksOwnWrite(key)) {
+            end(() -> exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, LACKS_OWN_WRITE));
+        } else if (exchange.isClosed() || acceptsLag || !hasLeader) {
             end(() -> {
                 exchange.header(ConsistencyHeaders.STALE, "true");
                 if (exchange.loop().service().cluster().isLoading()) {

@@ -1,9 +1,14 @@
 package io.grapevine.redis.places;
 
+import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandFlag;
+import io.grapevine.redis.resp.CommandReader;
+import io.grapevine.redis.resp.ProtocolException;
 import io.grapevine.redis.resp.Request;
 import io.grapevine.redis.scripts.Script;
 import io.grapevine.redis.scripts.ScriptCache;
+import io.grapevine.strong.UnappliedWrites;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -27,6 +32,7 @@ final class ForwardedCommands {
     private final ByteBuf message = Unpooled.buffer(128);
     private final int headerBytes;
     private final List<ScriptCall> scriptCalls = new ArrayList<>(0);
+    private boolean flushes;
 
     ForwardedCommands(RequestHeader header, ScriptCache scripts) {
         this.scripts = scripts;
@@ -36,6 +42,7 @@ final class ForwardedCommands {
 
     void add(Command command, Request request) {
         int from = size();
+        flushes |= command.has(CommandFlag.FLUSHES);
         add(request);
         Script script = scripts.named(command, request);
         if (script != null) {
@@ -56,6 +63,27 @@ final class ForwardedCommands {
 
     boolean namesScripts() {
         return !scriptCalls.isEmpty();
+    }
+
+    /** Adds each argument that could be a key. That includes those which a script takes from {@code ARGV}. */
+    void addKeysTo(UnappliedWrites writes) {
+        if (flushes) {
+            writes.addAllKeys();
+            return;
+        }
+        CommandReader reader = CommandReader.of(ByteBufUtil.getBytes(message), headerBytes);
+        try {
+            while (reader.next()) {
+                Request request = reader.request();
+                for (int i = 1; i < request.count(); i++) {
+                    if (request.length(i) <= ByteKeyCache.MAX_KEY_BYTES) {
+                        writes.add(request.copy(i));
+                    }
+                }
+            }
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("this node cannot read the commands that it has encoded", e);
+        }
     }
 
     /** Returns the header, and the commands that begin at an offset or behind it. */

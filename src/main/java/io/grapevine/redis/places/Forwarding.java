@@ -270,6 +270,9 @@ final class Forwarding {
             }
             if (mayWrite) {
                 client.onWrite(StrongKeys.ANY_WRITE);
+                if (service().unapplied().isLagging()) {
+                    message.addKeysTo(service().unapplied());
+                }
             }
             into.replies(replies.toBuffer());
             if (selected >= 0 && replies.beginsWithArray()) {

@@ -68,6 +68,7 @@ final class StrongFlushes {
 
         private void flushFrom(FlushCursor cursor) {
             service.submit(RequestHeader.flush(database, cursor), (outcome, replies) -> loop.loop().execute(() -> {
+                service.unapplied().addAllKeys();
                 FlushCursor next = outcome == Outcome.DONE ? RequestHeader.readCursor(Unpooled.wrappedBuffer(replies)) : null;
                 if (next == null || next.after() == 0) {
                     flushMerged(next != null);
