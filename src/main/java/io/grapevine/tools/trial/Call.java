@@ -7,10 +7,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reply null if there is none, or if the node could not do it now: then it may have been done or not
  * @param isRefused whether the node answered {@code TRYAGAIN}, and so promises that it was not done
+ * @param isMarked whether the node marked its answer as stale
  */
-record Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply, boolean isRefused) {
+record Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply,
+        boolean isRefused, boolean isMarked) {
 
     Call(Command command, TestedNode node, String client, long beganNanos, long endedNanos, @Nullable Reply reply) {
-        this(command, node, client, beganNanos, endedNanos, reply, false);
+        this(command, node, client, beganNanos, endedNanos, reply, false, false);
     }
 }

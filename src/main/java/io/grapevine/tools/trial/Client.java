@@ -108,7 +108,7 @@ final class Client implements Runnable {
                 if (!judges.ownAnswers().accepts(command, pipeline.node(), context.name(), reply)) {
                     break;
                 }
-                onAnswer(pipeline, command, began, reply);
+                onAnswer(pipeline, command, began, reply, connection.wasStale());
             }
             isGood = done == commands.size() && ending.stays() && !connection.hasEnded();
         } catch (MalformedAnswerException e) {
@@ -147,14 +147,15 @@ final class Client implements Runnable {
         return ways.get(way).connect();
     }
 
-    private void onAnswer(Pipeline pipeline, Command command, long began, Reply reply) {
+    private void onAnswer(Pipeline pipeline, Command command, long began, Reply reply, boolean isMarked) {
         long now = System.nanoTime();
         judges.nobodyWaits().onAnswer();
         if (!reply.isNotNow()) {
             served.onAnswer(now);
             answered.incrementAndGet();
         }
-        command.then().accept(new Call(command, pipeline.node(), context.name(), began, now, reply.isNotNow() ? null : reply, reply.isTryAgain()));
+        command.then().accept(new Call(command, pipeline.node(), context.name(), began, now,
+                reply.isNotNow() ? null : reply, reply.isTryAgain(), isMarked));
     }
 
     private void onBroken(PendingCommand last, IOException e) {

@@ -20,6 +20,11 @@ interface Connection extends AutoCloseable {
         return false;
     }
 
+    /** Whether the last answer was marked as stale. */
+    default boolean wasStale() {
+        return false;
+    }
+
     /** Ends it as the last {@link Ending} says. */
     void hangUp(Ending ending);
 

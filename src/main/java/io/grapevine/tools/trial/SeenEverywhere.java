@@ -47,6 +47,7 @@ final class SeenEverywhere extends Judge {
     private static String text(OwnedKey key, Call call, @Nullable TestedNode writer, String expected, String got, long writtenNanos) {
         String written = writer == null ? "" : String.format(Locale.ROOT, ". %s had acknowledged the last write, which was sent %.1f ms before", writer,
                 (call.beganNanos() - writtenNanos) / 1e6);
-        return key.name() + ": " + call.client() + " asked " + call.node() + " with " + call.command() + " and got " + got + " instead of " + expected + written;
+        return key.name() + ": " + call.client() + " asked " + call.node() + " with " + call.command() + " and got "
+                + got + (call.isMarked() ? ", marked as stale," : "") + " instead of " + expected + written;
     }
 }

@@ -85,8 +85,8 @@ final class SocketConnection implements Connection {
         return protocol.hasEnded();
     }
 
-    /** Whether the last answer was marked as stale. */
-    boolean wasStale() {
+    @Override
+    public boolean wasStale() {
         return protocol.wasStale();
     }
 

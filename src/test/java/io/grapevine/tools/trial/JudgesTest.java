@@ -181,6 +181,16 @@ final class JudgesTest {
     }
 
     @Test
+    void theReportSaysThatAnOldValueWasMarked() {
+        SeenEverywhere judge = new SeenEverywhere(troubles);
+        OwnedKey key = new OwnedKey("key");
+        key.onWritten(call(ONE, 0));
+        Call read = new Call(call(TWO, 2).command(), TWO, "c1", past + 1, past + 2, Reply.OK, false, true);
+        judge.onSeen(key, read, "key=2", "key=1", false);
+        assertThat(verdict(judge).texts()).singleElement().asString().contains("got 1, marked as stale, instead of 2");
+    }
+
+    @Test
     void aNodeThatIsCutOffMayShowAnOldValue() {
         SeenEverywhere judge = new SeenEverywhere(troubles);
         OwnedKey key = new OwnedKey("key");

@@ -65,7 +65,8 @@ final class StrongWorkloadsTest {
         for (Command command : commands) {
             Reply reply = connection.read(command);
             boolean isAnswer = judges.ownAnswers().accepts(command, node, "c0", reply) && !reply.isNotNow();
-            command.then().accept(new Call(command, node, "c0", beganNanos, System.nanoTime(), isAnswer ? reply : null, reply.isTryAgain()));
+            command.then().accept(new Call(command, node, "c0", beganNanos, System.nanoTime(),
+                    isAnswer ? reply : null, reply.isTryAgain(), false));
         }
     }
 }
