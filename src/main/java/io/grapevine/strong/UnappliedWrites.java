@@ -9,7 +9,9 @@ import java.util.zip.CRC32C;
  * just lost its leader. Until it has caught up, its own copy of such a key must not answer a read, even as stale: a
  * client would see its write undone on the same node.
  *
- * <p>It may include too many keys, because it keeps only their hashes and ignores their databases. Thread-safe.
+ * <p>It may include too many keys, because it keeps only their hashes and ignores their databases. It misses
+ * those that a script writes besides its arguments, and those of an earlier run of the node. Their reads are only
+ * marked as stale. Thread-safe.
  */
 public final class UnappliedWrites {
 

@@ -82,6 +82,20 @@ final class OwnWritesAfterCutTest {
             network.cut((from, to) -> false, node -> node == index);
             soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
             assertThat(follower.get("s:redis")).as("it has the write now").isEqualTo("new");
+
+            network.heal();
+            soon().until(() -> follower.getEntry("s:other").header("Grapevine-Stale") == null);
+            network.congest(index, CONGESTED_BYTES);
+            cluster.client(2).put("s:large", "y".repeat(2 * CONGESTED_BYTES));
+            try (Jedis redis =
+                    new Jedis("127.0.0.1", cluster.node(index).redis().port(), Patience.MILLIS)) {
+                assertThat(redis.eval("return redis.call('GETDEL', 's:other')")).isEqualTo(OLD);
+            }
+            network.cut((from, to) -> false, node -> node == index);
+            soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
+            assertThat(follower.getEntry("s:other").statusCode())
+                    .as("after a script without KEYS")
+                    .isEqualTo(503);
         }
     }
 }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One plain read of strong keys. It waits until this node has all acknowledged writes, and asks the leader for the
- * entry if this node lags. Only without a leader does it return the local copy, which it marks as stale, or
- * refuses if it lacks a write that this node has acknowledged.
+ * entry if this node lags. Only without a leader does it return the local copy, which it marks as stale. It refuses
+ * a single key instead if that copy lacks a write that this node has acknowledged.
  * {@link ConsistentRequests} answers the reads that must be refused then. For the event loop of the request.
  */
 public final class StrongRead {

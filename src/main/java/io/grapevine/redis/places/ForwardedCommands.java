@@ -3,6 +3,7 @@ package io.grapevine.redis.places;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.CommandFlag;
+import io.grapevine.redis.command.KeyPositions;
 import io.grapevine.redis.resp.CommandReader;
 import io.grapevine.redis.resp.ProtocolException;
 import io.grapevine.redis.resp.Request;
@@ -32,7 +33,8 @@ final class ForwardedCommands {
     private final ByteBuf message = Unpooled.buffer(128);
     private final int headerBytes;
     private final List<ScriptCall> scriptCalls = new ArrayList<>(0);
-    private boolean flushes;
+    /** Whether a command may write any key: a flush, or a script that declares none. */
+    private boolean mayWriteAnyKey;
 
     ForwardedCommands(RequestHeader header, ScriptCache scripts) {
         this.scripts = scripts;
@@ -42,7 +44,8 @@ final class ForwardedCommands {
 
     void add(Command command, Request request) {
         int from = size();
-        flushes |= command.has(CommandFlag.FLUSHES);
+        mayWriteAnyKey |= command.has(CommandFlag.FLUSHES)
+                || command.runsScript() && KeyPositions.keys(command).next(request, 0) == 0;
         add(request);
         Script script = scripts.named(command, request);
         if (script != null) {
@@ -67,7 +70,7 @@ final class ForwardedCommands {
 
     /** Adds each argument that could be a key. That includes those which a script takes from {@code ARGV}. */
     void addKeysTo(UnappliedWrites writes) {
-        if (flushes) {
+        if (mayWriteAnyKey) {
             writes.addAllKeys();
             return;
         }
