@@ -57,7 +57,7 @@ public interface KeyLeader {
         return false;
     }
 
-    /** Whether this node has acknowledged a write to a key that its own copy may still lack. */
+    /** Whether this node has acknowledged a write to a strong key that its own copy may still lack. */
     default boolean lacksOwnWrite(byte[] address) {
         return false;
     }

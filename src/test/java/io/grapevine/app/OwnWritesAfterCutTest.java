@@ -96,6 +96,9 @@ final class OwnWritesAfterCutTest {
             assertThat(follower.getEntry("s:other").statusCode())
                     .as("after a script without KEYS")
                     .isEqualTo(503);
+            byte[] mixed = "{\"entries\":[{\"key\":\"s:other\"},{\"key\":\"merged\"}]}".getBytes(UTF_8);
+            assertThat(new String(follower.must("POST", "/v1/batch/get", mixed).body(), UTF_8))
+                    .containsSubsequence("s:other", "\"status\":503", "merged", "\"status\":404");
         }
     }
 }

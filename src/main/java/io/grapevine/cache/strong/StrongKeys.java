@@ -156,7 +156,7 @@ public final class StrongKeys implements KeyLeader, AtomicKeys.Holder {
     @Override
     public boolean lacksOwnWrite(byte[] address) {
         StrongService present = service;
-        return present != null && present.unapplied().includes(ByteKeyCache.keyOf(address));
+        return present != null && isActive(address) && present.unapplied().includes(ByteKeyCache.keyOf(address));
     }
 
     /** As {@link StrongService#probeFailure}. Takes the node's lock. */
