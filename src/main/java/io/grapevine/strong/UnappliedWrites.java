@@ -9,20 +9,20 @@ import java.util.zip.CRC32C;
  * just lost its leader. Until it has caught up, its own copy of such a key must not answer a read, even as stale: a
  * client would see its write undone on the same node.
  *
- * <p>It may include too many keys, because it keeps only their hashes and ignores their databases. It misses
- * those that a script writes besides its arguments, and those of an earlier run of the node. Their reads are only
- * marked as stale. Thread-safe.
+ * <p>It may include too many keys, because it keeps only their hashes and ignores their databases. It misses keys
+ * that a script with {@code KEYS} writes without having them as arguments, and keys written before a restart. Their
+ * reads are only marked as stale. Thread-safe.
  */
 public final class UnappliedWrites {
 
-    /** Past it, all keys count as written. */
+    /** Beyond this many keys, all keys count as written. */
     static final int MAX_KEYS = 16_384;
 
     /** By the hash of a key, a log index that covers its last write. */
     private final Map<Integer, Long> indexes = new HashMap<>();
     /** The same for writes that concern all keys. */
     private long indexOfAll;
-    /** The highest index of an answer that was passed on early; 0 when this node has applied it. */
+    /** The highest log index that this node has acknowledged before applying it; 0 once it has caught up. */
     private volatile long answeredIndex;
 
     private long appliedIndex;
@@ -54,7 +54,7 @@ public final class UnappliedWrites {
         answeredIndex = Math.max(answeredIndex, index);
     }
 
-    /** Called in each turn. */
+    /** Takes the index up to which this node has applied the log. */
     void onApplied(long index) {
         if (isLagging()) {
             forgetUpTo(index);

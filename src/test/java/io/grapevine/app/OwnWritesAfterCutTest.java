@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
-/** A node that has lost its leader never returns a strong value that is older than a write that it has acknowledged. */
+/** A node without a leader refuses to read a strong key whose write it has acknowledged, but not applied. */
 @Slow
 final class OwnWritesAfterCutTest {
 
@@ -61,8 +61,7 @@ final class OwnWritesAfterCutTest {
                     new Jedis("127.0.0.1", cluster.node(index).redis().port(), Patience.MILLIS)) {
                 assertThat(redis.setGet("s:redis", "new")).contains(PADDING);
             }
-            network.cut((from, to) -> false, node -> node == index);
-            soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
+            cutOffFromLeader(network, index, follower);
 
             for (String path : List.of("/v1/entries/s:http", "/v1/entries/s:redis", "/cache/s:http")) {
                 assertThat(follower.must("GET", path, new byte[0]).statusCode())
@@ -79,8 +78,7 @@ final class OwnWritesAfterCutTest {
             soon().untilAsserted(() -> assertThat(cluster.node(index).cache().get("s:redis"))
                     .extracting(CacheEntry::text)
                     .isEqualTo("new"));
-            network.cut((from, to) -> false, node -> node == index);
-            soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
+            cutOffFromLeader(network, index, follower);
             assertThat(follower.get("s:redis")).as("it has the write now").isEqualTo("new");
 
             network.heal();
@@ -91,8 +89,7 @@ final class OwnWritesAfterCutTest {
                     new Jedis("127.0.0.1", cluster.node(index).redis().port(), Patience.MILLIS)) {
                 assertThat(redis.eval("return redis.call('GETDEL', 's:other')")).isEqualTo(OLD);
             }
-            network.cut((from, to) -> false, node -> node == index);
-            soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
+            cutOffFromLeader(network, index, follower);
             assertThat(follower.getEntry("s:other").statusCode())
                     .as("after a script without KEYS")
                     .isEqualTo(503);
@@ -100,5 +97,10 @@ final class OwnWritesAfterCutTest {
             assertThat(new String(follower.must("POST", "/v1/batch/get", mixed).body(), UTF_8))
                     .containsSubsequence("s:other", "\"status\":503", "merged", "\"status\":404");
         }
+    }
+
+    private static void cutOffFromLeader(DistantNodes network, int index, NodeClient follower) {
+        network.cut((from, to) -> false, node -> node == index);
+        soon().until(() -> !follower.cluster().at("/strong/leader").isTextual());
     }
 }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 public final class StrongRead {
 
     /** The reason to refuse the local copy of a key. */
-    public static final String LACKS_OWN_WRITE = "this node has no leader of the strong keys, and its copy of this key"
-            + " lacks a write that it has acknowledged; retry, or ask another node";
+    public static final String LACKS_OWN_WRITE = "this node has no leader of the strong keys, and has not applied a"
+            + " write that it has acknowledged, which may concern this key; retry, or ask another node";
 
     /** How long a read waits for a new leader if it loses the one that it began with. */
     private static final long ELECTION_MILLIS = 1_000;

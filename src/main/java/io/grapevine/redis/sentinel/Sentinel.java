@@ -97,8 +97,8 @@ public final class Sentinel {
 
     /**
      * Whether a command has to wait for the end of an election. The address of the old leader would only give clients
-     * errors, and that of another node would make them move twice, the second time with commands in flight. A ready
-     * node is its own answer for {@link #LOCAL}.
+     * errors, and that of another node would make them move twice, the second time with commands in flight. A question
+     * for {@link #LOCAL} does not wait if this node is ready, because the node then names itself.
      */
     boolean delays(Request command) {
         return isSwitching && command.is(0, "sentinel") && !(isReady && command.count() == 3 && command.is(2, LOCAL));
