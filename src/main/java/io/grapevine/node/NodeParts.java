@@ -80,6 +80,10 @@ final class NodeParts {
                 settings.eviction());
         memoryNotices = new MemoryNotices(map, memoryGuard, seams);
         replication.setRoundTrips(membership::roundTripNanos);
+        replication.levels().set(membership.self().level(), peer -> {
+            MemberRecord member = membership.member(peer);
+            return member == null ? 0 : member.level();
+        });
         replication.queries().setReadsKeyVersions(peer -> {
             MemberRecord member = membership.member(peer);
             return member != null && member.can(MemberTraits.KEY_VERSIONS);

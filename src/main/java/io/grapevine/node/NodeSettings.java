@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.Keyring;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.roster.RosterSettings;
 import java.nio.charset.StandardCharsets;
@@ -121,6 +122,11 @@ public record NodeSettings(
     /** The same settings of a node that tells others that it can do nothing else. */
     public NodeSettings withCapabilities(long bits) {
         return with(voters, bits, eviction, bootstrapExpect);
+    }
+
+    /** The same settings of a node that announces and uses another {@link ProtocolLevel}. */
+    public NodeSettings withLevel(int level) {
+        return withCapabilities(ProtocolLevel.withLevel(capabilities, level));
     }
 
     /** The same settings with another {@link #eviction}. */

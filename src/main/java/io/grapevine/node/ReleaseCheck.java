@@ -5,6 +5,7 @@ import io.grapevine.base.Now;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.MembershipMessage.Refusal;
+import io.grapevine.protocol.ProtocolLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,8 +35,7 @@ final class ReleaseCheck {
 
     /** Checks a member that has sent a datagram. Returns the event to report, or null. A fatal one ends this node. */
     @Nullable NodeEvent check(Now now, MemberRecord self, MemberRecord member) {
-        // Simulations of merged keys run all nodes without the log.
-        if (member.traits() == null || isSupported(member) || !isSupported(self)) {
+        if (member.traits() == null || isSupported(member.traits())) {
             return null;
         }
         String text = member.name() + " (" + member.gossip() + ") runs a build that is too old for this node; " + REMEDY;
@@ -53,9 +53,9 @@ final class ReleaseCheck {
     }
 
     /** With {@link MemberTraits#ONE_WRITER}, the higher bits are part of a hash. */
-    private static boolean isSupported(MemberRecord member) {
-        long required = MemberTraits.OF_PREVIOUS_RELEASE | MemberTraits.STRONG_FRAMES;
-        MemberTraits traits = member.traits();
-        return traits != null && (traits.capabilities() & required) == required && !member.can(MemberTraits.ONE_WRITER);
+    private static boolean isSupported(MemberTraits traits) {
+        long required = MemberTraits.OF_LEVEL_ZERO;
+        return ProtocolLevel.of(traits.capabilities()) > 0
+                || (traits.capabilities() & (required | MemberTraits.ONE_WRITER)) == required;
     }
 }

@@ -150,6 +150,25 @@ final class ByteReader extends CheckedBytes<MalformedDatagramException> {
         return value == 1;
     }
 
+    /**
+     * Reads the length of a message, and ends the input where the message ends.
+     *
+     * @return the argument for {@link #leaveBody}
+     */
+    int enterBody() throws MalformedDatagramException {
+        int length = (int) varint(0, EnvelopeCodec.MAX_FRAME_BYTES);
+        require(length);
+        int outerEnd = end;
+        end = position + length;
+        return outerEnd;
+    }
+
+    /** Skips the rest of the message, which holds the fields of later releases. */
+    void leaveBody(int outerEnd) {
+        position = end;
+        end = outerEnd;
+    }
+
     /** Returns to an earlier position, to read what was only scanned. */
     void returnTo(int earlier) {
         position = earlier;

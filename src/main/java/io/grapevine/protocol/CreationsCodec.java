@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes and decodes the {@linkplain VersionedEntry#creation creations} of the backdated puts in a message. They
- * precede it in the form of a message with a length, which build 1dbdba4e skips.
+ * precede it in the form of a message with a length.
  *
  * <p>The bytes: the code 72; the length of the rest, varint; and for each such put, in order, its index among the
  * {@code version}s of the message, {@code u32}, and its creation, {@code clock}.
@@ -58,16 +58,18 @@ final class CreationsCodec {
             in.returnTo(start);
             return null;
         }
-        int length = (int) in.varint(ROW_BYTES, EnvelopeCodec.MAX_FRAME_BYTES);
-        if (length % ROW_BYTES != 0 || length > in.remaining()) {
-            throw in.malformed("creations of " + length + " bytes");
+        int outerEnd = in.enterBody();
+        int rowCount = in.remaining() / ROW_BYTES;
+        if (rowCount == 0) {
+            throw in.malformed("creations of " + in.remaining() + " bytes");
         }
-        in.elements(1, DecodeMemoryLimit.MESSAGE + length);
-        CreationsCodec read = new CreationsCodec(length / ROW_BYTES);
+        in.elements(1, DecodeMemoryLimit.MESSAGE + rowCount * ROW_BYTES);
+        CreationsCodec read = new CreationsCodec(rowCount);
         for (int row = 0; row < read.indexes.length; row++) {
             read.indexes[row] = in.fixed32();
             read.creations[row] = in.timestamp();
         }
+        in.leaveBody(outerEnd);
         return read;
     }
 

@@ -41,11 +41,10 @@ final class KeyStateCodec {
     }
 
     static KeyState read(ByteReader in) throws MalformedDatagramException {
-        long length = in.varint(BYTES, BYTES + DOT_BYTES);
         int flags = in.u8();
         boolean shown = (flags & SHOWN) != 0;
-        if (flags > (ANSWER | SHOWN | ENDED) || length != (shown ? BYTES + DOT_BYTES : BYTES)) {
-            throw in.malformed("the state of a key with flags " + flags + " in " + length + " bytes");
+        if (flags > (ANSWER | SHOWN | ENDED)) {
+            throw in.malformed("the state of a key with flags " + flags);
         }
         int request = in.fixed32();
         long keyHash = in.fixed64();

@@ -44,11 +44,7 @@ final class KeyVersionsCodec {
     }
 
     static KeyVersions read(ByteReader in) throws MalformedDatagramException {
-        int length = (int) in.varint(FIXED_BYTES, FIXED_BYTES + VERSION_BYTES * KeyVersions.MAX_VERSIONS);
-        if ((length - FIXED_BYTES) % VERSION_BYTES != 0) {
-            throw in.malformed("the versions of a key in " + length + " bytes");
-        }
-        int count = (length - FIXED_BYTES) / VERSION_BYTES;
+        int count = Math.min(Math.max(0, in.remaining() - FIXED_BYTES) / VERSION_BYTES, KeyVersions.MAX_VERSIONS);
         in.countMemory(memoryOf(count));
         int request = in.fixed32();
         long keyHash = in.fixed64();

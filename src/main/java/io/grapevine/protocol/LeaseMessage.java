@@ -62,13 +62,8 @@ public sealed interface LeaseMessage extends NodeMessage {
         }
 
         static Request read(ByteReader in) throws MalformedDatagramException {
-            long length = in.varint(FIXED_BYTES, in.remaining());
-            Request request = new Request(
+            return new Request(
                     in.fixed64(), in.fixed16(), in.fixed16(), in.varint(0, 1) == 1, runs(in), runs(in), runs(in));
-            if (request.length() != length) {
-                throw in.malformed("a lease request of " + request.length() + " bytes with the length " + length);
-            }
-            return request;
         }
 
         private static List<Long> runs(ByteReader in) throws MalformedDatagramException {
@@ -119,7 +114,6 @@ public sealed interface LeaseMessage extends NodeMessage {
         private static final int BYTES = 29;
 
         static Reply read(ByteReader in) throws MalformedDatagramException {
-            in.varint(BYTES, BYTES);
             long holder = readRun(in);
             long number = in.fixed64();
             int leaseMillis = in.fixed16();
@@ -144,12 +138,7 @@ public sealed interface LeaseMessage extends NodeMessage {
     record SlowPeers(List<Long> runs) implements LeaseMessage {
 
         static SlowPeers read(ByteReader in) throws MalformedDatagramException {
-            long length = in.varint(1, in.remaining());
-            SlowPeers report = new SlowPeers(Request.runs(in));
-            if (report.length() != length) {
-                throw in.malformed("a list of slow peers of " + report.length() + " bytes with the length " + length);
-            }
-            return report;
+            return new SlowPeers(Request.runs(in));
         }
 
         void write(ByteWriter out) {

@@ -61,6 +61,11 @@ public record MemberRecord(
         return traits != null && (traits.capabilities() & capability) != 0;
     }
 
+    /** The member's {@link ProtocolLevel}; 0 while its traits are unknown. */
+    public int level() {
+        return traits == null ? 0 : ProtocolLevel.of(traits.capabilities());
+    }
+
     /**
      * Whether the member has stopped gracefully. One that has disconnected is in the state {@code LEFT} too, but still
      * accepts writes, like the other side of a partition.

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Capabilities</h2>
  *
+ * <p>A new feature takes no bit, but raises the {@link ProtocolLevel}.
+ *
  * <ul>
  * <li>1: its config names voters. Bits 8 to 31 are a tag of its {@code strong.voters}
  * <li>4: keeps blobs
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <li>2^44: ranks versions by the beginnings of their values, and reads all flags of {@link ReplicationMessage.Gossip}
  * <li>2^46, 2^48, 2^49: gossips a roster, grants freshness leases, and reads a {@link RemovalsMessage}
  * <li>2^51: reads stable patches, also in edits
+ * <li>2^52, 2^53: its {@link ProtocolLevel}
  * <li>2^58: its clock follows that of others
  * <li>2^59: gives two values that one run has begun under the same key separate TTLs
  * <li>2^61: has sources (docs/SOURCES.md)
@@ -49,10 +52,10 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The member has {@code redis.oneWriter} without the Raft log, and is refused. It uses bits 37 to 60 for a tag of its prefixes. */
     public static final long ONE_WRITER = 1L << 36;
     /**
-     * What each node of build 1dbdba4e announces, and looks for in its peers. A member that lacks one of these bits is
-     * refused. The class comment explains them.
+     * The bits that each node of level 0 announces, and looks for in its peers. A member of level 0 that lacks one is
+     * refused. They mean nothing at a higher level, so a later release can reuse them.
      */
-    public static final long OF_PREVIOUS_RELEASE =
+    public static final long OF_LEVEL_ZERO =
             2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 46 | 1L << 48
                     | 1L << 49 | 1L << 51 | 1L << 58 | 1L << 59 | 1L << 62;
     /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
@@ -72,7 +75,8 @@ public record MemberTraits(long capabilities, List<String> labels) {
     /** The member has no clients and no lease, so writes need not wait for it. */
     public static final long ON_STANDBY = 1L << 57;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = OF_PREVIOUS_RELEASE | KEY_VERSIONS | KNOWS_STANDBY | CONFIRMS_HANDOVERS;
+    public static final long OF_EACH_NODE = ProtocolLevel.withLevel(
+            OF_LEVEL_ZERO | KEY_VERSIONS | KNOWS_STANDBY | CONFIRMS_HANDOVERS, ProtocolLevel.CURRENT);
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

@@ -93,10 +93,17 @@ final class MessageCodec {
         in.beginMessage(sender);
         in.elements(1, DecodeMemoryLimit.MESSAGE);
         MessageKind kind = MessageKind.read(in);
-        if (kind == null) {
-            in.skip((int) in.varint(0, EnvelopeCodec.MAX_FRAME_BYTES));
-            return null;
+        if (kind != null && !kind.hasLength()) {
+            return readBody(in, kind);
         }
+        int outerEnd = in.enterBody();
+        NodeMessage message = kind == null ? null : readBody(in, kind);
+        in.leaveBody(outerEnd);
+        return message;
+    }
+
+    /** The codec of a kind with a length writes that length, but does not read it: its input ends with the message. */
+    private static NodeMessage readBody(ByteReader in, MessageKind kind) throws MalformedDatagramException {
         return switch (kind) {
             case PING -> MembershipCodec.ping(in);
             case PING_REQ -> MembershipCodec.pingReq(in);

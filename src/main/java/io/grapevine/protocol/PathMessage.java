@@ -7,7 +7,7 @@ package io.grapevine.protocol;
  *
  * <ul>
  * <li>80: {@code PATH}: length; {@code u8} 0 probe, 1 ack of a small probe, 2 ack of a large probe, 3 tunnel; padding
- *     of zeros
+ *     of zeros, which the receiver only counts
  * </ul>
  */
 public record PathMessage(Type type, int paddingBytes) implements NodeMessage {
@@ -30,17 +30,11 @@ public record PathMessage(Type type, int paddingBytes) implements NodeMessage {
     }
 
     static PathMessage read(ByteReader in) throws MalformedDatagramException {
-        int paddingBytes = (int) in.varint(1, in.remaining()) - 1;
         int code = in.u8();
         if (code >= Type.values().length) {
             throw in.malformed("unknown type of path message: " + code);
         }
-        for (int i = 0; i < paddingBytes; i++) {
-            if (in.u8() != 0) {
-                throw in.malformed("padding that is not zero");
-            }
-        }
-        return new PathMessage(Type.values()[code], paddingBytes);
+        return new PathMessage(Type.values()[code], in.remaining());
     }
 
     @SuppressWarnings("EnumOrdinal")

@@ -35,11 +35,11 @@ public record RemovalsMessage(Type type, LongBuffer records) implements NodeMess
     }
 
     static RemovalsMessage read(ByteReader in) throws MalformedDatagramException {
-        int bytes = (int) in.varint(1, in.remaining()) - 1;
         int code = in.u8();
-        if (code >= Type.values().length || bytes % RECORD_BYTES != 0) {
-            throw in.malformed("a message about removals of type " + code + " with " + bytes + " more bytes");
+        if (code >= Type.values().length) {
+            throw in.malformed("a message about removals of type " + code);
         }
+        int bytes = in.remaining() / RECORD_BYTES * RECORD_BYTES;
         in.countMemory(DecodeMemoryLimit.LIST + DecodeMemoryLimit.bytes(bytes));
         LongBuffer records = LongBuffer.allocate(bytes / Long.BYTES);
         while (records.hasRemaining()) {

@@ -10,7 +10,8 @@ import java.nio.ByteBuffer;
  * <ul>
  * <li>66: {@code ROSTER}: length; the digest, 6 bytes. A report ends there, because each probe carries one. The others
  *     go on with {@code u8} 1 query, 2 synced, 3 state, 4 handover query or 5 handover done. A state ends with the
- *     encoded roster, and a handover query with the digest of the sender's entries, 8 bytes
+ *     encoded roster, and a handover query with the digest of the sender's entries, 8 bytes. A report with fields of a
+ *     later release has the type 0 before them
  * </ul>
  *
  * @param digest a hash of the roster, 48 bits
@@ -60,21 +61,23 @@ public record RosterMessage(Type type, long digest, ByteBuffer body) implements 
     }
 
     static RosterMessage read(ByteReader in) throws MalformedDatagramException {
-        int rest = (int) in.varint(DIGEST_BYTES, in.remaining()) - DIGEST_BYTES;
         long digest = (long) in.fixed16() << Integer.SIZE | Integer.toUnsignedLong(in.fixed32());
-        if (rest == 0) {
-            return new RosterMessage(Type.REPORT, digest);
+        int code = in.remaining() == 0 ? 0 : in.u8();
+        if (code >= Type.values().length) {
+            throw in.malformed("a roster message of type " + code);
         }
-        int code = in.u8();
-        if (code == 0 || code >= Type.values().length || !fits(Type.values()[code], rest - 1)) {
-            throw in.malformed("a roster message of type " + code + " with " + rest + " more bytes");
+        Type type = Type.values()[code];
+        if (type == Type.REPORT) {
+            return new RosterMessage(type, digest);
         }
+        int bodyBytes =
+                switch (type) {
+                    case STATE -> Math.max(1, in.remaining());
+                    case HANDOVER_QUERY -> Long.BYTES;
+                    case REPORT, QUERY, SYNCED, HANDOVER_DONE -> 0;
+                };
         in.countMemory(DecodeMemoryLimit.LIST);
-        return new RosterMessage(Type.values()[code], digest, ByteBuffer.wrap(in.bytes(rest - 1)));
-    }
-
-    private static boolean fits(Type type, int bodyBytes) {
-        return type == Type.STATE ? bodyBytes > 0 : bodyBytes == (type == Type.HANDOVER_QUERY ? Long.BYTES : 0);
+        return new RosterMessage(type, digest, ByteBuffer.wrap(in.bytes(bodyBytes)));
     }
 
     @SuppressWarnings("EnumOrdinal")

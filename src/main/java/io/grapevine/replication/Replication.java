@@ -30,6 +30,7 @@ import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
 import io.grapevine.replication.common.DigestServer;
 import io.grapevine.replication.common.EvictionMode;
+import io.grapevine.replication.common.PeerLevels;
 import io.grapevine.replication.common.ReplicationCounters;
 import io.grapevine.replication.common.ReplicationEvent;
 import io.grapevine.replication.common.ReplicationOutput;
@@ -119,6 +120,7 @@ public final class Replication {
     private final ReplicationSettings settings;
     private final OrMap map;
     private final ReplicationCounters counters = new ReplicationCounters();
+    private final PeerLevels levels = new PeerLevels();
     private final ReplicationOutput wire;
     private final PeerTable peerTable;
     private final Regions regions;
@@ -281,6 +283,10 @@ public final class Replication {
      */
     public void setRegions(@Nullable String own, Function<Origin, @Nullable String> of) {
         regions.set(own, of);
+    }
+
+    public PeerLevels levels() {
+        return levels;
     }
 
     /** The node begins to look for other members. */

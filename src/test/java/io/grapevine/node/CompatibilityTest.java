@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a node treats members that run another release, or name other voters. */
 final class CompatibilityTest {
@@ -30,12 +32,14 @@ final class CompatibilityTest {
     private static final Address THERE = new Address("10.0.0.2", 2);
     private static final Origin PEER = new Origin(77, 78);
     private static final long LOG = MemberTraits.STRONG_LOG | MemberTraits.STRONG_FRAMES;
+    /** The capabilities of build 36400ec5, which has no roster. */
+    private static final long TOO_OLD = 0x4c00_1209_0000_00faL;
     private static final long EARLIER = NOW.wallMillis() - 1;
     private static final long LATER = NOW.wallMillis() + 1;
 
     private final NodeSettings settings = LoneNode.settings("n1", LoneNode.ADDRESS, true).withVoters(List.of("n1")).withServices(LOG);
     private final EnvelopeCodec codec = new EnvelopeCodec(settings.cluster(), settings.keyring());
-    private final Node node = StrongNode.attach(new Node(settings, new SplittableRandom(1), NOW));
+    private Node node = StrongNode.attach(new Node(settings, new SplittableRandom(1), NOW));
     private final List<NodeEvent> problems = new ArrayList<>();
     private final List<NodeMessage> sent = new ArrayList<>();
 
@@ -45,8 +49,8 @@ final class CompatibilityTest {
     }
 
     @Test
-    void aNodeThatStartsInAClusterWithoutFramesExits() throws MalformedDatagramException {
-        meet(MemberTraits.OF_EACH_NODE | MemberTraits.STRONG_LOG, EARLIER);
+    void aNodeThatStartsInAnOlderClusterExits() throws MalformedDatagramException {
+        meet(TOO_OLD | LOG, EARLIER);
         assertThat(problems).singleElement().satisfies(event -> {
             assertThat(event.level()).isEqualTo(NodeEvent.Level.FATAL);
             assertThat(event.text()).contains("n2", "through build 1dbdba4e");
@@ -54,24 +58,40 @@ final class CompatibilityTest {
         assertThat(sent).noneMatch(Refusal.class::isInstance);
     }
 
-    /** These are the capabilities of build 36400ec5, which has no roster. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void aMemberWithALevelNeedsNoOtherCapability(int level) throws MalformedDatagramException {
+        meet((long) level << 52, EARLIER);
+        assertThat(problems).isEmpty();
+        assertThat(node.replication().levels().sharedWith(PEER)).isEqualTo(1);
+    }
+
     @Test
-    void anUpgradeThatSkipsAReleaseEndsAtItsFirstNode() throws MalformedDatagramException {
-        meet(0x4c00_1209_0000_00faL | LOG, EARLIER);
-        assertThat(problems).map(NodeEvent::kind).containsExactly("join-refused");
+    void anUnknownPeerHasLevelZero() {
+        assertThat(node.replication().levels().sharedWith(new Origin(5, 6))).isZero();
+    }
+
+    @Test
+    void aNodeOfLevelZeroUsesItWithNewerPeers() throws MalformedDatagramException {
+        node = StrongNode.attach(new Node(settings.withLevel(0), new SplittableRandom(1), NOW));
+        introduceThePeer();
+        meet(MemberTraits.OF_EACH_NODE | LOG, EARLIER);
+        assertThat(problems).isEmpty();
+        assertThat(node.replication().levels().sharedWith(PEER)).isZero();
     }
 
     @Test
     void acceptsAndAnnouncesTheCapabilitiesOfThePreviousRelease() throws MalformedDatagramException {
-        long released = 0x4c0b_5209_0000_00faL;
+        long released = 0x4ccb_5609_0000_00faL;
         meet(released | LOG, EARLIER);
         assertThat(problems).isEmpty();
-        assertThat(settings.capabilities() & released).isEqualTo(released);
+        assertThat(node.replication().levels().sharedWith(PEER)).isZero();
+        assertThat(settings.capabilities()).isEqualTo(released | LOG | 1L << 52);
     }
 
     @Test
     void aNewcomerWithoutTheLogIsRefused() throws MalformedDatagramException {
-        meet(MemberTraits.ONE_WRITER | LOG, LATER);
+        meet(MemberTraits.ONE_WRITER | LOG | 3L << 52, LATER);
         assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER)
                 && refusal.detail().contains("1dbdba4e"));
         assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
@@ -83,7 +103,7 @@ final class CompatibilityTest {
         node.onSeeds(NOW, List.of(LoneNode.ADDRESS), 0);
         node.onWakeup(NOW);
         assertThat(node.readiness(NOW).ready()).isTrue();
-        meet(MemberTraits.OF_EACH_NODE, EARLIER);
+        meet(TOO_OLD | LOG, EARLIER);
         assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
         assertThat(sent).noneMatch(Refusal.class::isInstance);
     }

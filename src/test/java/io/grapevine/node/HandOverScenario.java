@@ -229,7 +229,7 @@ final class HandOverScenario {
     @Test
     void abstainsBesideNodesThatCannotConfirm() {
         for (int i = 0; i < 2; i++) {
-            cluster.join("old" + i, given -> given.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE));
+            cluster.join("old" + i, given -> given.withCapabilities(MemberTraits.OF_LEVEL_ZERO));
         }
         Member stopping = ready(1).get(2);
         stopping.input(Node::drain);

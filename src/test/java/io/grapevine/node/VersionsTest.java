@@ -42,7 +42,7 @@ final class VersionsTest {
     private static final Origin OTHER = new Origin(77, 78);
     private static final Origin THIRD = new Origin(79, 80);
     private static final EnvelopeCodec CODEC = new EnvelopeCodec("cluster", new ClusterKey("secret"));
-    private static final MemberTraits TRAITS = new MemberTraits(1, List.of("zone=b"));
+    private static final MemberTraits TRAITS = new MemberTraits(MemberTraits.OF_EACH_NODE | 1, List.of("zone=b"));
     private static final MemberRecord PEER = record("n2", OTHER, THERE);
 
     private final Node node = new Node(new NodeSettings("n1", "cluster", "secret", HERE, "10.0.0.1:80", true, 200 * MILLI, 3,

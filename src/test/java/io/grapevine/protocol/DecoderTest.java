@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grapevine.protocol.MalformedDatagramException.Reason;
 import io.grapevine.protocol.MembershipMessage.Ack;
+import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.store.block.EntryBlock;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -41,6 +44,63 @@ final class DecoderTest {
             out.u8(200);
             out.varint(-1);
         });
+    }
+
+    @Test
+    void skipsUnknownBytesAtTheEndOfEachMessageWithALength() throws MalformedDatagramException {
+        for (NodeMessage message : messagesWithALength()) {
+            boolean endsWithAList = message instanceof RemovalsMessage || message instanceof KeyVersions;
+            for (int extraBytes : new int[] {1, 8, endsWithAList ? 15 : 300}) {
+                NodeMessage expected = message instanceof PathMessage path
+                        ? new PathMessage(path.type(), path.paddingBytes() + extraBytes)
+                        : message;
+                assertThat(decoded(EnvelopeHeader.NEWEST, out -> resized(out, message, extraBytes)).messages())
+                        .containsExactly(expected, new Ack(2));
+            }
+        }
+    }
+
+    @Test
+    void theFieldsOfAMessageEndWithItsLength() {
+        for (MessageKind kind : List.of(MessageKind.KEY_STATE, MessageKind.LEASE_REQUEST, MessageKind.LEASE_REPLY,
+                MessageKind.SLOW_PEERS)) {
+            refused("left", out -> resized(out, Samples.envelope(kind).messages().get(0), -1));
+        }
+    }
+
+    @Test
+    void aRosterReportHasItsTypeBeforeUnknownBytes() throws MalformedDatagramException {
+        Envelope envelope = decoded(EnvelopeHeader.NEWEST, out -> {
+            out.u8(MessageKind.ROSTER.code());
+            out.varint(RosterMessage.DIGEST_BYTES + 2);
+            out.bytes(new byte[] {0, 0, 0, 0, 0, 9, 0, 77});
+        });
+        assertThat(envelope.messages()).containsExactly(new RosterMessage(RosterMessage.Type.REPORT, 9));
+    }
+
+    /** All but a roster's state, which takes the rest of its message. */
+    private static List<NodeMessage> messagesWithALength() {
+        List<NodeMessage> messages = new ArrayList<>(
+                List.of(new RosterMessage(RosterMessage.Type.QUERY, 9), RosterMessage.handoverQuery(9, -3)));
+        for (MessageKind kind : MessageKind.values()) {
+            if (kind.hasLength() && kind != MessageKind.ROSTER) {
+                messages.add(Samples.envelope(kind).messages().get(0));
+            }
+        }
+        return messages;
+    }
+
+    /** Writes a message with more or fewer bytes at its end, and an ack behind it. */
+    private static void resized(ByteWriter out, NodeMessage message, int extraBytes) {
+        byte[] bytes = new byte[1_000];
+        Arrays.fill(bytes, (byte) 0xff);
+        ByteWriter original = new ByteWriter(bytes, 0, bytes.length);
+        MessageCodec.write(original, Samples.SELF, message);
+        int bodyStart = bytes[1] < 0 ? 3 : 2;
+        out.u8(MessageKind.of(message).code());
+        out.varint(original.position() - bodyStart + extraBytes);
+        out.bytes(Arrays.copyOfRange(bytes, bodyStart, original.position() + extraBytes));
+        MessageCodec.write(out, Samples.SELF, new Ack(2));
     }
 
     @Test

@@ -9,7 +9,7 @@ import io.grapevine.node.NodeCounters;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.node.StreamCommand;
-import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
@@ -137,7 +137,7 @@ final class SimulatedHosts implements Connections.Receiver {
         double share = scenario.mishaps().previousRelease();
         // A source of its own leaves the other random choices of a seed as they are.
         boolean isPrevious = share > 0 && new SplittableRandom(runCount).nextDouble() < share;
-        NodeSettings announced = isPrevious ? settings.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE) : settings;
+        NodeSettings announced = isPrevious ? settings.withLevel(ProtocolLevel.PREVIOUS) : settings;
         Node node = SimulatedNodes.create(announced, random.split(), sharing::share, now);
         ProcessRun run = new ProcessRun(++runCount, host, node, nanos());
         host.run = run;

@@ -21,7 +21,7 @@ final class Machine {
     boolean hasGeneratedName;
     /** Whether its {@code gossip.whenSlow} is {@code standby}. */
     boolean allowsStandby;
-    /** Whether it announces only the capabilities of the previous release. */
+    /** Whether it runs at the protocol level of the previous release. */
     boolean isPreviousRelease;
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;

@@ -21,6 +21,7 @@ import io.grapevine.node.NodeSettings;
 import io.grapevine.node.atomic.Outcome;
 import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.redis.SocketlessPort;
 import io.grapevine.redis.command.RedisService;
 import io.grapevine.roster.Roster;
@@ -115,8 +116,7 @@ final class NodeProcess {
     private NodeSettings settings() {
         Tuning tuning = Tuning.DEFAULT.withMaxBytes(cluster.cacheBytes);
         return SimulatedNodes.settings(machine.name, machine.address, machine.labels, tuning, cluster.joinTimeoutNanos)
-                .withCapabilities(
-                        machine.isPreviousRelease ? MemberTraits.OF_PREVIOUS_RELEASE : MemberTraits.OF_EACH_NODE)
+                .withLevel(machine.isPreviousRelease ? ProtocolLevel.PREVIOUS : ProtocolLevel.CURRENT)
                 .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
                 .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1, true));
     }

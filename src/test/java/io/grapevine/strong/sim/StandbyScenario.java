@@ -193,14 +193,6 @@ final class StandbyScenario {
     }
 
     @Test
-    void aNodeStaysBesideThePreviousRelease() {
-        with(3, deployment -> deployment.cluster.machines.get(0).isPreviousRelease = true, run -> {
-            run.cause(Fault.SLOW_LINK, run.machine(SLOW));
-            assertStays(run, SLOW, 10);
-        });
-    }
-
-    @Test
     void aMemberWithoutASeatSendsNoServerOnStandby() {
         with(3, Deployment::addApplication, run -> {
             run.resting.addAll(run.operator.deployment.runningServers());

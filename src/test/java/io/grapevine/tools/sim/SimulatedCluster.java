@@ -14,7 +14,7 @@ import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
 import io.grapevine.protocol.Envelope;
 import io.grapevine.protocol.EnvelopeCodec;
-import io.grapevine.protocol.MemberTraits;
+import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.Key;
 import java.nio.charset.StandardCharsets;
@@ -316,7 +316,7 @@ public final class SimulatedCluster {
 
     private Member start(Host host, UnaryOperator<NodeSettings> its) {
         NodeSettings given = its.apply(settings(host.name, host.address));
-        cluster().start(host, isPrevious.test(host.name) ? given.withCapabilities(MemberTraits.OF_PREVIOUS_RELEASE) : given);
+        cluster().start(host, isPrevious.test(host.name) ? given.withLevel(ProtocolLevel.PREVIOUS) : given);
         return member(host);
     }
 
