@@ -117,3 +117,17 @@ overlay:
     - grapevine/k8s/components/apart
     - grapevine/k8s/components/disk
     - grapevine/k8s/components/redis
+---
+release: "dfe182a4"
+servingSeconds: 6
+overlay:
+  apiVersion: kustomize.config.k8s.io/v1beta1
+  kind: Kustomization
+  resources:
+    - grapevine/k8s/overlays/disk
+  patches:
+    - target: { kind: StatefulSet, name: grapevine }
+      patch: |-
+        - op: replace
+          path: /spec/volumeClaimTemplates/0/spec/resources/requests/storage
+          value: 2Gi

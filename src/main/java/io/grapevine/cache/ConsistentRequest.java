@@ -115,7 +115,7 @@ public final class ConsistentRequest {
 
     /** Whether a read that has run is current even if this node is stale. */
     boolean replacesLease() {
-        return asksWholeCluster && (read == null || read.coversAllVersions());
+        return asksWholeCluster;
     }
 
     Session session() {

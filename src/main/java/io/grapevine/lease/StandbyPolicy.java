@@ -89,7 +89,7 @@ final class StandbyPolicy {
     /** Whether the region cannot do without this node. */
     boolean isNeeded(Now now) {
         MemberRecord self = membership.self();
-        if (!lease.applies(now) || !lease.group().hasSeat(self.origin()) || !doAllKnowStandby()) {
+        if (!lease.applies(now) || !lease.group().hasSeat(self.origin())) {
             return true;
         }
         List<MemberRecord> seats = livingSeats();
@@ -111,12 +111,6 @@ final class StandbyPolicy {
     private boolean isOtherOutOfService(MemberRecord member) {
         return member.can(MemberTraits.OUT_OF_SERVICE)
                 && !member.name().equals(membership.self().name());
-    }
-
-    private boolean doAllKnowStandby() {
-        return lease.group().peers().stream()
-                .map(peer -> membership.peer(peer.origin()))
-                .allMatch(peer -> peer == null || peer.can(MemberTraits.KNOWS_STANDBY));
     }
 
     private List<MemberRecord> livingSeats() {

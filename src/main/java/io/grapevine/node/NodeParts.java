@@ -84,10 +84,6 @@ final class NodeParts {
             MemberRecord member = membership.member(peer);
             return member == null ? 0 : member.level();
         });
-        replication.queries().setReadsKeyVersions(peer -> {
-            MemberRecord member = membership.member(peer);
-            return member != null && member.can(MemberTraits.KEY_VERSIONS);
-        });
         roster = new RosterKeeper(settings.roster(), membership, map, new RosterLink(this), now);
         replication.expiry().setRosterCheck(roster.view()::isCurrent);
         replication.setRegions(MemberTraits.region(settings.labels()), peer -> {

@@ -9,13 +9,13 @@ import io.grapevine.protocol.ProtocolLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps this node and builds before 1dbdba4e out of one cluster, because those cannot read all its messages, merge
- * values differently, and may grant locks that the Raft log holds. The node that started later exits, so an
- * upgrade that skips a release ends at its first node. If that is this node and it has already served clients, it keeps its data and raises an alarm instead.
+ * Keeps this node and builds before dfe182a4 out of one cluster, because those cannot read all its messages. The node
+ * that started later exits, so an upgrade that skips a release ends at its first node. If that is this node and it has
+ * already served clients, it keeps its data and raises an alarm instead.
  */
 final class ReleaseCheck {
 
-    private static final String REMEDY = "upgrade all nodes through build 1dbdba4e first";
+    private static final String REMEDY = "upgrade all nodes through build dfe182a4 first";
     private static final long ALARM_INTERVAL_NANOS = 60_000_000_000L;
     private static final long REFUSAL_INTERVAL_NANOS = 100_000_000L;
 

@@ -51,7 +51,7 @@ final class DigestCodec {
     private static final int BUSY_BIT = 1;
     private static final int READY_BIT = 2;
     private static final int FULL_BIT = 4;
-    /** Release 1dbdba4e sets it while a member is absent. */
+    /** Older builds set it. Their datagrams must stay readable, so that a node can say why it refuses them. */
     private static final int IGNORED_BIT = 8;
     private static final int SKIPS_RECEIVER_BIT = 16;
     /** Shares a byte with the depth. */

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     2^38: its config has strong keys, and 2^39: its config names it as a voter
  * <li>2^40: reads framed messages about strong keys
  * <li>2^41: reads deltas from a TCP stream
+ * <li>2^42, 2^54, 2^55: confirms handovers, answers {@link ReplicationMessage.KeyVersions}, and knows the standby
  * <li>2^44: ranks versions by the beginnings of their values, and reads all flags of {@link ReplicationMessage.Gossip}
  * <li>2^46, 2^48, 2^49: gossips a roster, grants freshness leases, and reads a {@link RemovalsMessage}
  * <li>2^51: reads stable patches, also in edits
@@ -53,30 +54,23 @@ public record MemberTraits(long capabilities, List<String> labels) {
     public static final long ONE_WRITER = 1L << 36;
     /**
      * The bits that each node of level 0 announces, and looks for in its peers. A member of level 0 that lacks one is
-     * refused. They mean nothing at a higher level, so a later release can reuse them.
+     * older than build dfe182a4, and is refused. They mean nothing at a higher level, so a release can reuse them.
      */
     public static final long OF_LEVEL_ZERO =
-            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 44 | 1L << 46 | 1L << 48
-                    | 1L << 49 | 1L << 51 | 1L << 58 | 1L << 59 | 1L << 62;
+            2 | 8 | 16 | 32 | 64 | 128 | 1L << 32 | 1L << 35 | 1L << 41 | 1L << 42 | 1L << 44 | 1L << 46
+                    | 1L << 48 | 1L << 49 | 1L << 51 | 1L << 54 | 1L << 55 | 1L << 58 | 1L << 59 | 1L << 62;
     /** The member has left by disconnecting, and goes on serving its clients. Only without {@link #ONE_WRITER}. */
     public static final long DISCONNECTED = 1L << 45;
     /** The member's name was generated, so its next run will have another one. */
     public static final long GENERATED_NAME = 1L << 47;
-    /** The member answers {@link ReplicationMessage.KeyVersions}. */
-    public static final long KEY_VERSIONS = 1L << 54;
-    /** The member answers {@link RosterMessage.Type#HANDOVER_QUERY}. */
-    public static final long CONFIRMS_HANDOVERS = 1L << 42;
     /** The member is draining or stopping, so it takes over no other member's data. */
     public static final long STOPPING = 1L << 43;
-    /** The member's writes skip the peers that are {@link #ON_STANDBY}. */
-    public static final long KNOWS_STANDBY = 1L << 55;
     /** The member fails its readiness probe, because it is on standby, or on its way there or back. */
     public static final long OUT_OF_SERVICE = 1L << 56;
     /** The member has no clients and no lease, so writes need not wait for it. */
     public static final long ON_STANDBY = 1L << 57;
     /** What each node of this release announces. */
-    public static final long OF_EACH_NODE = ProtocolLevel.withLevel(
-            OF_LEVEL_ZERO | KEY_VERSIONS | KNOWS_STANDBY | CONFIRMS_HANDOVERS, ProtocolLevel.CURRENT);
+    public static final long OF_EACH_NODE = ProtocolLevel.withLevel(OF_LEVEL_ZERO, ProtocolLevel.CURRENT);
     /** The member follows the Raft log of strong keys. Only without {@link #ONE_WRITER}. */
     public static final long STRONG_LOG = 1L << 37;
     /** The config of the member has strong keys. Only without {@link #ONE_WRITER}. */

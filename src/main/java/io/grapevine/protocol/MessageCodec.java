@@ -16,7 +16,6 @@ import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
@@ -76,7 +75,6 @@ final class MessageCodec {
             case STREAM_ENTRIES -> EntryCodec.writeList(out, ((StreamEntries) message).versions());
             case STREAM_END -> out.count(((StreamEnd) message).entries());
             case STREAM_REFUSED -> out.text(((StreamRefused) message).reason());
-            case KEY_STATE -> KeyStateCodec.write(out, (KeyState) message);
             case KEY_VERSIONS -> KeyVersionsCodec.write(out, (KeyVersions) message);
             case ROSTER -> ((RosterMessage) message).write(out);
             case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
@@ -134,7 +132,6 @@ final class MessageCodec {
             case STREAM_ENTRIES -> new StreamEntries(EntryCodec.readList(in));
             case STREAM_END -> new StreamEnd(in.count());
             case STREAM_REFUSED -> StreamCodec.refused(in);
-            case KEY_STATE -> KeyStateCodec.read(in);
             case KEY_VERSIONS -> KeyVersionsCodec.read(in);
             case ROSTER -> RosterMessage.read(in);
             case LEASE_REQUEST -> LeaseMessage.Request.read(in);

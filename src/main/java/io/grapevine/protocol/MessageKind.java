@@ -40,8 +40,7 @@ public enum MessageKind {
     STREAM_END(51, ReplicationMessage.StreamEnd.class),
     STREAM_REFUSED(52, ReplicationMessage.StreamRefused.class),
 
-    KEY_STATE(64, ReplicationMessage.KeyState.class),
-    // 65 is reserved: builds up to 3aaaa3df sent it as ATOMIC.
+    // 64 and 65 are reserved: older builds sent them as KEY_STATE and ATOMIC.
     ROSTER(66, RosterMessage.class),
     LEASE_REQUEST(67, LeaseMessage.Request.class),
     LEASE_REPLY(68, LeaseMessage.Reply.class),

@@ -10,7 +10,6 @@ import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.LargeDifference;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The messages of replication: deltas for speed, digests to find and repair differences, streams for bulk data
@@ -61,14 +60,6 @@ public sealed interface ReplicationMessage extends NodeMessage {
     record Dots(Origin origin, LongRangeSet numbers) {}
 
     // ---- single keys
-
-    /**
-     * What the sender shows under a key, to compare it with what the receiver shows. The answer has the same request number.
-     *
-     * @param shown null if there is no entry
-     * @param ended in an answer: whether what the asking node shows has ended here
-     */
-    record KeyState(int request, boolean answer, long keyHash, @Nullable Dot shown, boolean ended) implements ReplicationMessage {}
 
     /**
      * The question of a quorum read about all versions of a key, or a part of its answer.

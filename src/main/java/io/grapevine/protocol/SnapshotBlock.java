@@ -101,7 +101,7 @@ public sealed interface SnapshotBlock {
             return new TouchedEntry(new Dot(new Origin(id, stamp), 1), REMOVAL_MARK, VersionedEntry.FOREVER);
         }
 
-        /** The creation of a backdated put, which build 1dbdba4e skips as the touch of an unknown entry. */
+        /** The creation of a backdated put, in the form of the touch of an entry that cannot exist. */
         public static TouchedEntry ofCreation(Dot dot, long creation) {
             Dot marked = new Dot(dot.origin(), dot.number() | CREATION_BIT);
             return new TouchedEntry(marked, creation, VersionedEntry.FOREVER);

@@ -33,8 +33,6 @@ public final class MajorityRead {
     /** What one member has answered so far. */
     static final class Witness {
         final PeerState peer;
-        /** False for a member of the previous release. */
-        final boolean comparesVersions;
         /** The versions that were not dead there, and whose TTLs this node has merged. */
         final Set<Dot> checked = new LinkedHashSet<>();
 
@@ -51,9 +49,8 @@ public final class MajorityRead {
 
         long askedNanos = Deadlines.NEVER;
 
-        Witness(PeerState peer, boolean comparesVersions) {
+        Witness(PeerState peer) {
             this.peer = peer;
-            this.comparesVersions = comparesVersions;
         }
 
         void add(Answer complete) {
@@ -62,7 +59,7 @@ public final class MajorityRead {
         }
 
         boolean accepts(Entry version) {
-            return !comparesVersions || checked.contains(version.dot()) || first != null && first.precedes(version);
+            return checked.contains(version.dot()) || first != null && first.precedes(version);
         }
 
         boolean agreesWith(List<Entry> versions) {
@@ -75,17 +72,12 @@ public final class MajorityRead {
     final Map<Origin, Witness> witnesses = new TreeMap<>();
     /** 0 until the read has begun. */
     int request;
-    /** The highest version when it began. Members of the previous release can compare only one. */
-    @Nullable
-    Dot highest;
 
     long triedNanos;
     long pauseNanos;
 
     @Nullable
     Entry entry;
-
-    boolean coversAllVersions;
 
     public MajorityRead(long keyHash, Quorum quorum) {
         this.keyHash = keyHash;
@@ -95,10 +87,5 @@ public final class MajorityRead {
     /** A version of the confirmed value; null if there is none. To be read before the lock is released. */
     public @Nullable Entry entry() {
         return entry;
-    }
-
-    /** False if the majority has needed a member of the previous release. */
-    public boolean coversAllVersions() {
-        return coversAllVersions;
     }
 }

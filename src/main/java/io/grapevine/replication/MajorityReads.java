@@ -8,7 +8,6 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.VersionState;
 import io.grapevine.replication.MajorityRead.Answer;
@@ -22,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -57,7 +55,6 @@ final class MajorityReads {
     private final Fetch fetch;
     private final ToLongFunction<Origin> roundTrips;
     private final Map<Integer, MajorityRead> running = new LinkedHashMap<>();
-    private Predicate<Origin> readsKeyVersions = peer -> true;
     private int lastRequest;
 
     /** @param roundTrips how long a question to a member and its answer take; 0 if that is not known */
@@ -76,10 +73,6 @@ final class MajorityReads {
         this.roundTrips = roundTrips;
     }
 
-    void setReadsKeyVersions(Predicate<Origin> reads) {
-        readsKeyVersions = reads;
-    }
-
     // ---- asking
 
     /** Returns whether a majority agrees with what this node shows now. If not, asks the others when that is due. */
@@ -90,8 +83,6 @@ final class MajorityReads {
         read.witnesses.values().forEach(witness -> merge(now, witness));
         List<Entry> versions = map.typed().versions(read.keyHash, now.nanos());
         if (hasQuorum(read, witness -> witness.agreesWith(versions))) {
-            read.coversAllVersions =
-                    hasQuorum(read, witness -> witness.agreesWith(versions) && witness.comparesVersions);
             read.entry = versions.stream()
                     .filter(version -> !version.isEmptied())
                     .reduce((one, other) -> other.timestamp() > one.timestamp() ? other : one)
@@ -102,8 +93,7 @@ final class MajorityReads {
             read.triedNanos = now.nanos();
             read.pauseNanos = Math.min(LONGEST_PAUSE_NANOS, Math.max(SHORTEST_PAUSE_NANOS, 2 * read.pauseNanos));
             for (PeerState member : members(read)) {
-                Witness witness = read.witnesses.computeIfAbsent(
-                        member.origin, run -> new Witness(member, readsKeyVersions.test(run)));
+                Witness witness = read.witnesses.computeIfAbsent(member.origin, run -> new Witness(member));
                 ask(now, read, witness, versions);
             }
         }
@@ -121,7 +111,6 @@ final class MajorityReads {
         // The first number depends on the run, so that a late answer to the previous run matches no read.
         lastRequest = lastRequest == 0 ? (int) map.self().low() | 1 : lastRequest == -1 ? 1 : lastRequest + 1;
         read.request = lastRequest;
-        read.highest = highest(now, read.keyHash);
         read.triedNanos = now.nanos();
         running.put(read.request, read);
         return true;
@@ -149,10 +138,6 @@ final class MajorityReads {
             return;
         }
         witness.askedNanos = now.nanos();
-        if (!witness.comparesVersions) {
-            wire.send(peer.address(), new KeyState(read.request, false, read.keyHash, read.highest, false));
-            return;
-        }
         List<VersionState> unchecked = versions.stream()
                 .filter(version -> !witness.accepts(version))
                 .limit(KeyVersions.MAX_VERSIONS)
@@ -176,27 +161,6 @@ final class MajorityReads {
             }
         } else if (!said.isAnswer() && ready) {
             answer(now, from, said);
-        }
-    }
-
-    /** As {@link #onVersions}, for a member of the previous release. */
-    void onState(Now now, PeerState from, KeyState said, boolean ready) {
-        Witness witness = said.answer() ? witness(from, said.request(), said.keyHash()) : null;
-        Dot theirs = said.shown();
-        if (witness != null) {
-            Dot mine = Objects.requireNonNull(running.get(said.request())).highest;
-            Set<VersionState> versions = new LinkedHashSet<>();
-            if (theirs != null) {
-                versions.add(new VersionState(theirs, false, 0, VersionedEntry.FOREVER));
-            }
-            if (mine != null && said.ended()) {
-                versions.add(new VersionState(mine, true, 0, 0));
-            }
-            onAnswer(now, witness, new Answer(0, now.nanos(), versions));
-        } else if (!said.answer() && ready) {
-            boolean ended = theirs != null && map.dots().state(theirs) == OrMap.State.DEAD;
-            Dot mine = highest(now, said.keyHash());
-            wire.send(from.address(), new KeyState(said.request(), true, said.keyHash(), mine, ended));
         }
     }
 
@@ -229,11 +193,6 @@ final class MajorityReads {
         }
         boolean isDead = map.dots().state(dot) == OrMap.State.DEAD;
         return new VersionState(dot, isDead, Math.max(0, map.lapsed().touchOf(dot)), 0);
-    }
-
-    private @Nullable Dot highest(Now now, long keyHash) {
-        Entry entry = map.live(keyHash, now.nanos());
-        return entry == null ? null : entry.dot();
     }
 
     // ---- merging

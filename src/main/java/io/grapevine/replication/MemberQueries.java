@@ -9,7 +9,6 @@ import io.grapevine.protocol.AddressedMessage;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.ReplicationMessage;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.replication.common.ReplicationOutput;
@@ -28,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -113,8 +111,7 @@ public final class MemberQueries {
     /** Whether a message answers one of these queries, and so may count towards a majority. */
     public static boolean isAnswer(NodeMessage message) {
         return message instanceof RangeState range && range.exchange() == CopyQueries.EXCHANGE
-                || message instanceof KeyVersions versions && versions.isAnswer()
-                || message instanceof KeyState key && key.answer();
+                || message instanceof KeyVersions versions && versions.isAnswer();
     }
 
     /** Ends a query: its members are not asked any more. */
@@ -136,11 +133,6 @@ public final class MemberQueries {
             return false;
         }
         return majorityReads.advance(now, read);
-    }
-
-    /** Sets which members answer {@link KeyVersions}. */
-    public void setReadsKeyVersions(Predicate<Origin> reads) {
-        majorityReads.setReadsKeyVersions(reads);
     }
 
     /** Ends a read: later answers are ignored. */
@@ -194,10 +186,6 @@ public final class MemberQueries {
 
     void onVersions(Now now, PeerState from, KeyVersions versions) {
         majorityReads.onVersions(now, from, versions, isReady.getAsBoolean());
-    }
-
-    void onState(Now now, PeerState from, KeyState state) {
-        majorityReads.onState(now, from, state, isReady.getAsBoolean());
     }
 
     /** The next question, or null. To be called when there is nothing else to send. */

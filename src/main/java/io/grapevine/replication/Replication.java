@@ -18,7 +18,6 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
 import io.grapevine.protocol.ReplicationMessage.OriginQuery;
@@ -410,11 +409,6 @@ public final class Replication {
         } else if (message instanceof KeyVersions versions) {
             if (peerState != null) {
                 queries.onVersions(now, peerState, versions);
-            }
-        } else if (message instanceof KeyState state) {
-            // The peer would apply the removal that an answer reports. Without one, it asks again.
-            if (peerState != null && (state.answer() || !moves.withholdsRemoval(state.keyHash()))) {
-                queries.onState(now, peerState, state);
             }
         } else {
             // Replies to the queries of an exchange.

@@ -42,7 +42,6 @@ final class Handover {
     private final Map<Origin, Long> firstQueryNanos = new LruMap<>(Roster.MAX_SEATS);
 
     private final Set<Origin> confirmed = new TreeSet<>();
-    private long askingSinceNanos = Deadlines.NEVER;
     private long nextQueryNanos = Deadlines.NEVER;
 
     Handover(Membership membership, OrMap map, RosterGossip gossip, SeatPlanner planner, RosterHost host) {
@@ -71,22 +70,16 @@ final class Handover {
 
     /** Asks the successors that have not confirmed yet. */
     void ask(Now now) {
-        if (askingSinceNanos == Deadlines.NEVER) {
-            askingSinceNanos = now.nanos() + (gossip.hasDisk() ? SIGNAL_SPREAD_NANOS : 0);
-            nextQueryNanos = askingSinceNanos;
+        if (nextQueryNanos == Deadlines.NEVER) {
+            nextQueryNanos = now.nanos() + (gossip.hasDisk() ? SIGNAL_SPREAD_NANOS : 0);
         }
         if (!Deadlines.isDue(now.nanos(), nextQueryNanos)) {
             return;
         }
         nextQueryNanos = now.nanos() + QUERY_INTERVAL_NANOS;
         for (MemberRecord peer : successors()) {
-            if (hasConfirmed(peer)) {
-                continue;
-            }
-            if (peer.can(MemberTraits.CONFIRMS_HANDOVERS)) {
+            if (!hasConfirmed(peer)) {
                 gossip.askForHandover(peer, map.digest());
-            } else {
-                gossip.ask(now, peer);
             }
         }
     }
@@ -147,12 +140,8 @@ final class Handover {
                 .toList();
     }
 
-    /** A node of build 1dbdba4e cannot confirm. It counts if it is ready and answers, as it does for its own kind. */
     private boolean hasConfirmed(MemberRecord peer) {
-        if (peer.can(MemberTraits.CONFIRMS_HANDOVERS)) {
-            return confirmed.contains(peer.origin()) && gossip.hasMerged(peer.origin());
-        }
-        return askingSinceNanos != Deadlines.NEVER && peer.ready() && gossip.agrees(peer, askingSinceNanos);
+        return confirmed.contains(peer.origin()) && gossip.hasMerged(peer.origin());
     }
 
     private static boolean isStopping(MemberRecord member) {

@@ -29,7 +29,7 @@ final class ValueMarks {
     private static final long ENDED = -5;
     private static final long EXPIRED = -6;
 
-    // Build 1dbdba4e ignores these two, because they would be beginnings before the first one.
+    // These two cannot be mistaken for beginnings, because they would come before the first one.
     private static final Writer CREATED = new Writer(3, BEGINNING);
     private static final Writer FIRST_CREATED = new Writer(4, BEGINNING);
 

@@ -32,8 +32,8 @@ final class CompatibilityTest {
     private static final Address THERE = new Address("10.0.0.2", 2);
     private static final Origin PEER = new Origin(77, 78);
     private static final long LOG = MemberTraits.STRONG_LOG | MemberTraits.STRONG_FRAMES;
-    /** The capabilities of build 36400ec5, which has no roster. */
-    private static final long TOO_OLD = 0x4c00_1209_0000_00faL;
+    /** The capabilities of build 1dbdba4e, which cannot confirm a handover. */
+    private static final long TOO_OLD = 0x4c0b_5209_0000_00faL;
     private static final long EARLIER = NOW.wallMillis() - 1;
     private static final long LATER = NOW.wallMillis() + 1;
 
@@ -53,7 +53,7 @@ final class CompatibilityTest {
         meet(TOO_OLD | LOG, EARLIER);
         assertThat(problems).singleElement().satisfies(event -> {
             assertThat(event.level()).isEqualTo(NodeEvent.Level.FATAL);
-            assertThat(event.text()).contains("n2", "through build 1dbdba4e");
+            assertThat(event.text()).contains("n2", "through build dfe182a4");
         });
         assertThat(sent).noneMatch(Refusal.class::isInstance);
     }
@@ -93,7 +93,7 @@ final class CompatibilityTest {
     void aNewcomerWithoutTheLogIsRefused() throws MalformedDatagramException {
         meet(MemberTraits.ONE_WRITER | LOG | 3L << 52, LATER);
         assertThat(sent).anyMatch(message -> message instanceof Refusal refusal && refusal.refused().equals(PEER)
-                && refusal.detail().contains("1dbdba4e"));
+                && refusal.detail().contains("dfe182a4"));
         assertThat(problems).map(NodeEvent::kind).containsExactly("strong-outdated");
     }
 

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
-import io.grapevine.protocol.MemberTraits;
 import io.grapevine.roster.Row;
 import io.grapevine.testkit.Slow;
 import io.grapevine.tools.sim.SimulatedCluster;
@@ -224,17 +223,6 @@ final class HandOverScenario {
         nodes.get(1).input(Node::drain);
         handOver(nodes.get(1), SECOND);
         assertThat(nodes.get(1).node().roster().rows()).hasSize(2).allMatch(Row::votes);
-    }
-
-    @Test
-    void abstainsBesideNodesThatCannotConfirm() {
-        for (int i = 0; i < 2; i++) {
-            cluster.join("old" + i, given -> given.withCapabilities(MemberTraits.OF_LEVEL_ZERO));
-        }
-        Member stopping = ready(1).get(2);
-        stopping.input(Node::drain);
-        handOver(stopping, SECOND);
-        assertThat(cluster.members.get(0).node().roster().rows()).filteredOn(Row::counts).hasSize(2);
     }
 
     @Test

@@ -28,7 +28,7 @@ final class DecoderTest {
     /** So nodes of a later release may say more to some members, without a new protocol version. */
     @Test
     void skipsKindsThatHaveTheirLength() throws MalformedDatagramException {
-        for (int kind : new int[] {65, 100, 200, 255}) {
+        for (int kind : new int[] {64, 65, 100, 200, 255}) {
             for (int length : new int[] {0, 5, 300}) {
                 assertThat(decoded(EnvelopeHeader.NEWEST, out -> strange(out, kind, length)).messages())
                         .containsExactly(new Ack(1), new Ack(2));
@@ -62,8 +62,7 @@ final class DecoderTest {
 
     @Test
     void theFieldsOfAMessageEndWithItsLength() {
-        for (MessageKind kind : List.of(MessageKind.KEY_STATE, MessageKind.LEASE_REQUEST, MessageKind.LEASE_REPLY,
-                MessageKind.SLOW_PEERS)) {
+        for (MessageKind kind : List.of(MessageKind.LEASE_REQUEST, MessageKind.LEASE_REPLY, MessageKind.SLOW_PEERS)) {
             refused("left", out -> resized(out, Samples.envelope(kind).messages().get(0), -1));
         }
     }
@@ -104,7 +103,7 @@ final class DecoderTest {
     }
 
     @Test
-    void ignoresTheGossipFlagThatThePreviousReleaseSetsForAnAbsentMember() throws MalformedDatagramException {
+    void ignoresTheGossipFlagThatOlderBuildsSetForAnAbsentMember() throws MalformedDatagramException {
         Envelope envelope = Samples.envelope(MessageKind.GOSSIP);
         byte[] bytes = new byte[100];
         ByteWriter gossip = new ByteWriter(bytes, 0, bytes.length, EnvelopeHeader.NEWEST);

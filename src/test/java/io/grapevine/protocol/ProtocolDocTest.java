@@ -22,7 +22,7 @@ final class ProtocolDocTest {
     void eachKindOfMessageIsDocumentedWithItsCode() throws IOException {
         List<String> documented = new ArrayList<>();
         Matcher rows = MESSAGE.matcher(codecs(
-                MembershipCodec.class, DeltaCodec.class, DigestCodec.class, StreamCodec.class, KeyStateCodec.class,
+                MembershipCodec.class, DeltaCodec.class, DigestCodec.class, StreamCodec.class,
                 RosterMessage.class, LeaseMessage.class, RemovalsMessage.class,
                 KeyVersionsCodec.class, PathMessage.class));
         while (rows.find()) {

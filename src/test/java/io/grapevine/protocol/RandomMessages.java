@@ -28,7 +28,6 @@ import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Item;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginDigest;
@@ -157,7 +156,6 @@ public final class RandomMessages {
                     random.nextInt(1 << 16), Stream.generate(() -> new VersionState(
                             dot(), chance(), random.nextLong(1L << 62), random.nextLong(Long.MAX_VALUE)))
                     .limit(random.nextInt(KeyVersions.MAX_VERSIONS + 1)).toList());
-            case KEY_STATE -> new KeyState(random.nextInt(), chance(), random.nextLong(), chance() ? null : dot(), chance());
             case LEASE_REQUEST -> {
                 List<Long> runs = random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList();
                 yield new LeaseMessage.Request(random.nextLong(), random.nextInt(65_536), random.nextInt(65_536),

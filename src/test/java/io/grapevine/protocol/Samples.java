@@ -25,7 +25,6 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
-import io.grapevine.protocol.ReplicationMessage.KeyState;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginDigest;
@@ -122,7 +121,6 @@ final class Samples {
             case KEY_VERSIONS -> new KeyVersions(12, 0x1234_5678_9abcL, 1L << 57, 2, List.of(
                     new VersionState(new Dot(OTHER, 4_711), true, 0, 0),
                     new VersionState(new Dot(OTHER, 4_712), false, 1L << 56, 60_000_000_000L)));
-            case KEY_STATE -> new KeyState(12, true, 0x1234_5678_9abcL, new Dot(OTHER, 4_711), true);
             case LEASE_REQUEST -> new LeaseMessage.Request(
                     7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));
             case LEASE_REPLY -> new LeaseMessage.Reply(0xfedc_ba98_7654L, 7, 750, 2, -5, true, false);
