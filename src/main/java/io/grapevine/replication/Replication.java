@@ -407,7 +407,8 @@ public final class Replication {
                 queries.onState(peerState, state);
             }
         } else if (message instanceof KeyVersions versions) {
-            if (peerState != null) {
+            // The peer would apply the removal that an answer reports. Without one, it asks again.
+            if (peerState != null && (versions.isAnswer() || !moves.withholdsRemoval(versions.keyHash()))) {
                 queries.onVersions(now, peerState, versions);
             }
         } else {

@@ -5,8 +5,10 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.MessageKind;
 import io.grapevine.replication.MajorityRead;
+import io.grapevine.store.block.Key;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +61,31 @@ final class MajorityReadScenario {
         assertThat(read(members.get(2), "a")).isEqualTo("new");
         assertThat(read(members.get(2), "b")).isEqualTo("first");
         assertThat(read(members.get(2), "nobody")).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void aReadDoesNotRemoveTheSourceOfAMoveBeforeItsTargetHasArrived() {
+        List<Member> members = formed(2);
+        Member mover = members.get(0);
+        Member reader = members.get(1);
+        byte[] value = "v".repeat(1_000).getBytes(StandardCharsets.UTF_8);
+        mover.requestPut("source", value);
+        cluster.await("all have it", SECOND, cluster::equal);
+        cluster.passage = (from, to, bytes) -> bytes.length > value.length ? new byte[0] : bytes;
+        cluster.afterEvent = () -> assertThat(reader.shows("source") || reader.shows("target")).isTrue();
+
+        mover.request((node, now) -> {
+            Key source = node.map().key("source".getBytes(StandardCharsets.UTF_8));
+            Key target = node.map().key("target".getBytes(StandardCharsets.UTF_8));
+            node.writes().put(now, target, "text/plain", value, VersionedEntry.FOREVER);
+            node.writes().remove(now, source);
+            node.writes().onMoved(now, source, target);
+        });
+        read(reader, "source");
+
+        cluster.passage = (from, to, bytes) -> bytes;
+        assertThat(read(reader, "source")).isEqualTo(NOTHING);
+        assertThat(reader.shows("target")).isTrue();
     }
 
     @Test
