@@ -41,10 +41,14 @@ final class DemoCommand extends Subcommand {
         this.context = context;
     }
 
-    /** Shows only errors of the nodes, unless the user asks for more: their log would run into the prompt. Before the first log line. */
+    /**
+     * Shows only errors of the nodes and warnings about the user's requests, unless the user asks for another level.
+     * The whole log would run into the prompt. To be called before the first log line.
+     */
     static void quietLog(Map<String, String> environment) {
         if (!environment.containsKey(LogSetup.LEVEL)) {
             System.setProperty(LogSetup.LEVEL, "ERROR");
+            System.setProperty(LogSetup.REQUEST_WARNINGS, "true");
         }
     }
 

@@ -18,6 +18,8 @@ import org.slf4j.Logger;
 public final class LogSetup extends ContextAwareBase implements Configurator {
 
     static final String LEVEL = "GRAPEVINE_LOG_LEVEL";
+    /** A system property that shows the warnings about HTTP requests, such as a misspelled parameter, at any level. */
+    static final String REQUEST_WARNINGS = "grapevine.log.requestWarnings";
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
@@ -36,6 +38,9 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
         console.start();
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(console);
         context.getLogger(Logger.ROOT_LOGGER_NAME).setLevel(Level.toLevel(setting(LEVEL), Level.INFO));
+        if (Boolean.getBoolean(REQUEST_WARNINGS)) {
+            context.getLogger("io.grapevine.http.RefusalLog").setLevel(Level.WARN);
+        }
         context.getLogger("io.netty").setLevel(Level.WARN);
         context.getLogger("io.vertx").setLevel(Level.WARN);
         // MicroRaft logs every election round and missed heartbeat. The node reports changes of the leader in its own events.
