@@ -225,12 +225,12 @@ class ConsoleIT {
     private static void makePictures() {
         tab.resize(1180, 760, 2);
         tab.hideScrollbars();
-        // The first requests of a process take longest.
+        // Warm up the JVM, or the picture shows the latency of its first requests.
         tab.evaluate("""
                 (async () => {
-                  for (let i = 0; i < 100; i++) {
+                  for (let i = 0; i < 1000; i++) {
                     await fetch('v1/entries/greeting', {method: 'PUT', body: 'hello', headers: {'Grapevine-Acks': 'living'}});
-                    await fetch(`v1/entries/${i < 95 ? 'greeting' : 'missing'}`);
+                    await fetch(`v1/entries/${i % 20 ? 'greeting' : 'missing'}`);
                   }
                 })()
                 """);
