@@ -553,7 +553,7 @@ final class EntryStore implements EntrySlots.Owner {
 
     // ---- helpers
 
-    /** Whether the entry was ended by an ordinary write to its key, which also ends the local entry (docs/CONCEPTS.md, "Local entries"). */
+    /** Whether the entry was ended by an ordinary write to its key, which also ends the local entry. */
     private static boolean endsLocal(Now now, Entry entry, RemovalCause cause) {
         return switch (cause) {
             case REMOVED, OVERWRITTEN -> true;

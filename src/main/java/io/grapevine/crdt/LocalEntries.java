@@ -6,7 +6,7 @@ import io.grapevine.store.block.Key;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that only this node shows, and that hide the shared ones (docs/CONCEPTS.md, "Local entries"). They have
+ * The entries that only this node shows, and that hide the shared ones (docs/EDGE-CASES.md, "Local entries"). They have
  * no dot, and are no part of the CRDT. Reads are thread-safe.
  */
 public final class LocalEntries {

@@ -55,25 +55,17 @@ final class ReportCommand implements Callable<Integer> {
         List<List<String>> rows = List.of(
                 List.of("reads per second", "only reads: requests/s"),
                 List.of("small writes per second", "only writes: requests/s"),
-                List.of("renewals per second", "read and renew: requests/s"),
-                List.of("additions per second", "count: requests/s"),
-                List.of("writes of 20 KB per second", "`PUT` of 20 KB: requests/s"),
                 List.of("p99 at 1,000 requests per second, ms", "1,000 requests/s, 10 % writes: p99, ms"),
-                List.of("memory per copy, MB", "resident memory per copy, MB"),
-                List.of("failed writes of 1,200 on the minority side", "minority side: failed writes"));
+                List.of("memory per copy, MB", "resident memory per copy, MB"));
         StringBuilder text = new StringBuilder("| | " + String.join(" | ", sides) + " |\n|---|---|---|---|---|\n");
         for (List<String> row : rows) {
             text.append("| ").append(row.get(0)).append(" |");
-            sides.forEach(side -> text.append(" " + median(peers, row.get(1), side) + " |"));
+            for (String side : sides) {
+                text.append(" " + ResultTable.number(ResultTable.median(peers, row.get(1), side)) + " |");
+            }
             text.append('\n');
         }
         return text.toString();
-    }
-
-    /** A dash if the product does not get this load. */
-    private static String median(JsonNode document, String row, String column) {
-        boolean isMeasured = document.required("table").required(row).has(column);
-        return isMeasured ? ResultTable.number(ResultTable.median(document, row, column)) : "-";
     }
 
     private static String chart() {

@@ -181,12 +181,14 @@ final class DocsTest {
     void theTableOfConfigFieldsIsComplete() throws IOException {
         Map<String, String> documented = new LinkedHashMap<>();
         String text = Files.readString(CONFIGURATION);
-        Matcher rows = ROW.matcher(text.substring(text.indexOf("## Fields"), text.indexOf("## How values")));
+        String upgrade = Files.readString(Path.of("docs/UPGRADE.md"));
+        Matcher rows = ROW.matcher(text.substring(text.indexOf("## Fields"), text.indexOf("## How values"))
+                + upgrade.substring(upgrade.indexOf("## Older fields")));
         while (rows.find()) {
             documented.put(rows.group(1), rows.group(2).replace("`", ""));
         }
         Map<String, String> expected = new LinkedHashMap<>(ConfigReader.fields());
-        // The older fields have a table of their own, at the end.
+        // The older fields have a table of their own, on the page about upgrades.
         for (String older : List.of("redis.strong", "redis.oneWriter", "redis.atomic", "redis.strongEviction", "redis.oneWriterAcks", "atomic.voters",
                 "atomic.previousVoters")) {
             expected.put(older, expected.remove(older));

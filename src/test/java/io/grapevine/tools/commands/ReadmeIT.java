@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the examples of the README against the demo's cluster, in their order and with other ports, and compares their output with the page. */
+/**
+ * Runs the examples of the README and of the pages that use the demo's cluster, in their order and with other ports,
+ * and compares their output with the page.
+ */
 final class ReadmeIT {
 
     /** A line for the shell or for the demo's prompt, and the lines that it prints. */
@@ -32,29 +35,60 @@ final class ReadmeIT {
     /** The ports that the README names, in the order that {@link DemoCluster} takes them. */
     private static final List<Integer> PORTS = List.of(8001, 6401, 7946, 26_401, 8002, 6402, 7947, 26_402, 8003, 6403, 7948, 26_403);
 
+    @TempDir
+    private Path directory;
+
+    private final List<Integer> ports = Ports.free(PORTS.size());
+
     @Test
-    void theExamplesPrintWhatThePageShows(@TempDir Path directory) throws Exception {
-        boolean hasClients = Shell.attempt("", "sh", "-c", "command -v curl && command -v redis-cli && /usr/bin/python3 -c 'import redis'").status() == 0;
+    void theExamplesOfTheReadmeWork() throws Exception {
+        String page = page("README.md");
+        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), ports)) {
+            startAndRun(cluster, page, 3);
+            assertThat(java(directory, block(page, "java")).lines()).contains("hello");
+        }
+    }
+
+    @Test
+    void thePartitionInConceptsWorks() throws Exception {
+        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), ports)) {
+            startAndRun(cluster, page("docs/CONCEPTS.md"), 12);
+        }
+    }
+
+    @Test
+    void theExamplesForRedisClientsAndThePromptWork() throws Exception {
+        String redis = page("docs/START-REDIS.md").split("## Decide")[0];
+        String prompt = page("docs/CLI.md").split("## demo")[1];
+        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), ports)) {
+            startAndRun(cluster, prompt + redis, 8);
+            assertThat(Shell.run("/usr/bin/python3", "-c", block(redis, "python")).strip()).isEqualTo("hello");
+        }
+    }
+
+    private String page(String path) throws Exception {
+        return Pattern.compile("\\b(800[123]|640[123]|7946)\\b").matcher(Files.readString(Path.of(path)))
+                .replaceAll(port -> ports.get(PORTS.indexOf(Integer.valueOf(port.group()))).toString());
+    }
+
+    private static void startAndRun(DemoCluster cluster, String page, int stepCount) throws Exception {
+        String findClients = "command -v curl && command -v redis-cli && /usr/bin/python3 -c 'import redis'";
+        boolean hasClients = Shell.attempt("", "sh", "-c", findClients).status() == 0;
         Required.orSkip("the examples of the README", "grapevine.redis.required",
                 hasClients ? Optional.empty() : Optional.of("install curl, redis-tools and python3-redis"));
-        List<Integer> ports = Ports.free(PORTS.size());
-        String page = Pattern.compile("\\b(800[123]|640[123]|7946)\\b").matcher(Files.readString(Path.of("README.md")))
-                .replaceAll(port -> ports.get(PORTS.indexOf(Integer.valueOf(port.group()))).toString());
         List<MatchResult> steps = STEP.matcher(page).results().toList();
-        assertThat(steps).hasSize(12);
-
-        try (DemoCluster cluster = new DemoCluster(ConfigReader.ofProcess(), ports)) {
-            for (int number = 1; number <= DemoCluster.SIZE; number++) {
-                cluster.start(number);
-            }
-            cluster.awaitReady();
-            for (MatchResult step : steps) {
-                // On a busy machine, a write may be acknowledged before it has reached the next node.
-                Patience.soon().untilAsserted(() -> assertThat(step.group(1).equals("$") ? shell(step.group(2)) : prompt(cluster, step.group(2)))
-                        .as(step.group(2)).isEqualTo(step.group(3).strip()));
-            }
-            assertThat(Shell.run("/usr/bin/python3", "-c", block(page, "python")).strip()).isEqualTo("hello");
-            assertThat(java(directory, block(page, "java")).lines()).contains("hello");
+        assertThat(steps).hasSize(stepCount);
+        for (int number = 1; number <= DemoCluster.SIZE; number++) {
+            cluster.start(number);
+        }
+        cluster.awaitReady();
+        for (MatchResult step : steps) {
+            // On a busy machine, a write may be acknowledged before it has reached the next node.
+            String line = step.group(2);
+            Patience.soon().untilAsserted(() -> {
+                String output = step.group(1).equals("$") ? shell(line) : prompt(cluster, line);
+                assertThat(output).as(line).isEqualTo(step.group(3).strip());
+            });
         }
     }
 
@@ -74,6 +108,7 @@ final class ReadmeIT {
     private static String java(Path directory, String statements) throws Exception {
         Path source = Files.writeString(directory.resolve("Example.java"), """
                 import io.grapevine.Grapevine;
+                import io.grapevine.cache.CacheEntry;
                 import io.grapevine.config.NodeConfig;
                 import java.time.Duration;
 
