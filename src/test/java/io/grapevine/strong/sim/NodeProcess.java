@@ -114,9 +114,10 @@ final class NodeProcess {
     }
 
     private NodeSettings settings() {
+        boolean isPrevious = machine.isPreviousRelease || simulator.levels.nextDouble() < cluster.previousShare;
         Tuning tuning = Tuning.DEFAULT.withMaxBytes(cluster.cacheBytes);
         return SimulatedNodes.settings(machine.name, machine.address, machine.labels, tuning, cluster.joinTimeoutNanos)
-                .withLevel(machine.isPreviousRelease ? ProtocolLevel.PREVIOUS : ProtocolLevel.CURRENT)
+                .withLevel(isPrevious ? ProtocolLevel.PREVIOUS : ProtocolLevel.CURRENT)
                 .withServices(machine.hasGeneratedName ? MemberTraits.GENERATED_NAME : 0)
                 .withRoster(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), cluster.initialNodes > 1, true));
     }

@@ -40,6 +40,8 @@ final class SimulatedCluster implements AutoCloseable {
     int initialNodes;
     /** The {@code cache.maxBytes} of the next process. By default it is so small that the buffer of recent records overflows in a run. */
     long cacheBytes = 3L << 20;
+    /** The share of the next processes that run at the protocol level of the previous release. */
+    double previousShare = Double.parseDouble(System.getProperty("grapevine.previousShare", "0"));
     QuorumPolicy quorumPolicy = QuorumPolicy.MAJORITY_UNLESS_TWO_NODES;
     EvictionRule eviction = EvictionRule.NONE;
     /** How many events about strong keys the nodes have logged. */

@@ -18,6 +18,8 @@ final class Simulator {
     private static final long POLL_NANOS = 10 * MILLI;
 
     final SplittableRandom random;
+    /** Chooses the protocol levels of processes, so that mixed levels leave the other choices of a seed as they are. */
+    final SplittableRandom levels;
     final Trace trace = new Trace(this::nanos);
     /** The thread whose task is running; null for clients, the network and faults. */
     @Nullable SimulatedThread currentThread;
@@ -30,6 +32,7 @@ final class Simulator {
 
     Simulator(long seed) {
         random = new SplittableRandom(seed);
+        levels = new SplittableRandom(~seed);
     }
 
     long nanos() {
