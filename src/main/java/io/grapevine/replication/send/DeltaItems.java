@@ -167,9 +167,16 @@ public final class DeltaItems {
                     ? null
                     : new Deaths(new ArrayList<>(change.kills), change.cause, change.hops, keyHash, change.endsBefore);
         }
-        if (!entry.hasKey(change.key) && change.isTyped() && map.siblings(change.key, now.nanos()).size() > 1) {
-            // Several copies of a value have taken this one's place, and none of them contains it all. An exchange sends the removals.
-            return null;
+        boolean isOtherCopy = !entry.hasKey(change.key);
+        if ((isOtherCopy || change.namesOtherCopies) && change.isTyped()) {
+            if (map.siblings(change.key, now.nanos()).size() <= 1) {
+                change.namesOtherCopies = true;
+            } else if (isOtherCopy) {
+                // Several copies of a value have taken this one's place, and none of them contains it all. An exchange sends the removals.
+                return null;
+            } else {
+                change.retainWritesOf(entry.origin());
+            }
         }
         VersionedEntry version = entry.version(now);
         Dot dot = version.dot();

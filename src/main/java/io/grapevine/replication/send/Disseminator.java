@@ -81,6 +81,11 @@ public final class Disseminator {
         this.counters = counters;
     }
 
+    /** Whether a change with this hop count comes from its writer, who is a member of the same region. */
+    public static boolean isFirstHop(int hops) {
+        return hops == 0 || hops == SENT_TO_ALL;
+    }
+
     boolean isDirect() {
         return settings.direct(regions.nearCount() + 1);
     }

@@ -1,5 +1,6 @@
 package io.grapevine.replication.send;
 
+import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
@@ -38,6 +39,11 @@ public final class PendingChange {
     List<Dot> kills;
     /** Whether {@link #kills} is a list of this change alone. Most changes never need one. */
     private boolean ownsKills;
+    /**
+     * Whether the copy under {@link #key}, of a value that merges, may not contain all of these dots: another copy has
+     * been sent in its place, or they came without the entry that has replaced them.
+     */
+    boolean namesOtherCopies;
     /** The dots that were dead when a client removed the key; empty if this node has written it since. */
     List<Dot> removed;
     /** Whether the change only removes its own dots, such as a late write, while the key keeps its entry. */
@@ -72,6 +78,7 @@ public final class PendingChange {
         this.kills = kills;
         this.cause = cause;
         this.hops = hops;
+        this.namesOtherCopies = entry == null && cause == RemovalCause.OVERWRITTEN;
         this.removed = isRemoval() ? List.copyOf(kills) : List.of();
     }
 
@@ -104,6 +111,7 @@ public final class PendingChange {
     PendingChange part() {
         PendingChange part = new PendingChange(key, entry, kills, cause, hops);
         part.told = entry;
+        part.namesOtherCopies = namesOtherCopies;
         part.endsBefore = endsBefore;
         part.sinceNanos = sinceNanos;
         return shareReplies(part);
@@ -207,6 +215,7 @@ public final class PendingChange {
         takeAnswers(newer);
         endsBefore = Math.max(endsBefore, newer.endsBefore);
         newer.kills.forEach(this::addDead);
+        namesOtherCopies |= newer.namesOtherCopies;
         toldSince = 0;
         isTouch &= newer.isTouch && Objects.equals(entry, newer.entry);
         hops = hops == Disseminator.HAND_ON || newer.hops == Disseminator.HAND_ON
@@ -234,7 +243,7 @@ public final class PendingChange {
 
     /** Whether it goes from its writer to a member of the same region. */
     boolean isFirstHop() {
-        return hops == 0 || hops == Disseminator.SENT_TO_ALL;
+        return Disseminator.isFirstHop(hops);
     }
 
     boolean isRemoval() {
@@ -257,6 +266,13 @@ public final class PendingChange {
         List<Dot> others = new ArrayList<>(kills);
         others.remove(dot);
         return others;
+    }
+
+    /** Keeps only the dots of the copy's own writer, which it contains. An exchange brings the end of the others. */
+    void retainWritesOf(Origin writer) {
+        ownKills().removeIf(kill -> !kill.origin().equals(writer));
+        entry = entry != null && entry.origin().equals(writer) ? entry : null;
+        namesOtherCopies = false;
     }
 
     /** Adds a dead dot. */
@@ -284,6 +300,7 @@ public final class PendingChange {
             sinceNanos = lost.sinceNanos;
         }
         later.forEach(this::addDead);
+        namesOtherCopies |= lost.namesOtherCopies;
         toldSince = 0;
         isTouch &= lost.isTouch;
         hops = lost.hops == Disseminator.HAND_ON ? Disseminator.HAND_ON : hops;
@@ -297,6 +314,7 @@ public final class PendingChange {
     PendingChange takeOut(Edit edit, long replacedNanos) {
         PendingChange part = new PendingChange(key, edit.dot(), edit.kills(), cause, hops);
         part.isLarge = isLarge;
+        part.namesOtherCopies = namesOtherCopies;
         part.sinceNanos = sinceNanos;
         List<Dot> left = new ArrayList<>();
         left.add(edit.dot());
