@@ -5,6 +5,7 @@ import io.grapevine.base.RefusedAttemptException;
 import io.grapevine.crdt.Entry;
 import io.grapevine.driver.WritePressure;
 import io.grapevine.node.Node;
+import io.grapevine.store.block.Key;
 import io.grapevine.store.order.KeyScan;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,12 @@ public final class PrefixRemoval extends Scan {
         for (Entry entry : found) {
             byte[] address = entry.address();
             if (!cache.owners().leader().has(address)) {
-                mergedCount += node.writes().remove(now, node.map().keyAt(address)) == null ? 0 : 1;
+                Key key = node.map().keyAt(address);
+                if (!entry.isPlainValue()) {
+                    // A plain entry has replaced all older versions, so its own timestamp serves for this.
+                    node.replication().writes().onRemovingEntry(key, timestamp);
+                }
+                mergedCount += node.writes().remove(now, key) == null ? 0 : 1;
             } else if (strong != null) {
                 strong.remove(address, deadlineMillis);
             }

@@ -9,16 +9,15 @@ import io.grapevine.protocol.ReplicationMessage.Announce;
 import io.grapevine.protocol.ReplicationMessage.Announcement;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
-import io.grapevine.protocol.ReplicationMessage.Difference;
 import io.grapevine.protocol.ReplicationMessage.Edit;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.replication.eviction.Evictor;
 import io.grapevine.replication.receive.DeferredAcks;
 import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.receive.VanishedKeys;
 import io.grapevine.replication.send.ActivePeers;
 import io.grapevine.replication.send.PeerState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +50,10 @@ public final class IncomingDeltas {
         removedListener = listener;
     }
 
+    VanishedKeys vanished() {
+        return deltaReceiver.vanished();
+    }
+
     void onAnnounce(Now now, Address from, Announce announce) {
         for (Announcement announcement : announce.announcements()) {
             if (!evictor.isFull()) {
@@ -78,7 +81,7 @@ public final class IncomingDeltas {
         if (peerState == null || delta.session() == Delta.UNACKNOWLEDGED) {
             return;
         }
-        List<Difference> missing = evictor.isFull() ? List.of() : lackingBase(delta);
+        List<Item> missing = evictor.isFull() ? List.of() : DeferredAcks.unapplied(map, delta);
         if (missing.isEmpty()) {
             activePeers.onDelta(now, peerState, delta);
         } else {
@@ -98,17 +101,6 @@ public final class IncomingDeltas {
             }
         }
         return false;
-    }
-
-    /** The patches and edits that could not be applied, because their base versions are not here. */
-    private List<Difference> lackingBase(Delta delta) {
-        List<Difference> missing = new ArrayList<>(0);
-        for (Item item : delta.items()) {
-            if (item instanceof Difference difference && map.dots().state(difference.dot()) == OrMap.State.UNKNOWN) {
-                missing.add(difference);
-            }
-        }
-        return missing;
     }
 
     /** Whether the item makes this node fetch an entry. */

@@ -133,7 +133,10 @@ public final class OutgoingWrites {
     public void onTouched(Now now, List<Entry> entries) {
         reportCount++;
         if (replication.readiness().isConnected()) {
-            entries.forEach(entry -> disseminator.onTouched(now, entry));
+            for (Entry entry : entries) {
+                disseminator.onTouched(now, entry);
+                replication.deltas().vanished().onChanged(now, entry, entry.leftNanos(now.nanos()));
+            }
             window.add(now, replication.replies().current(), 0);
         }
         replication.replies().onOwnChange(now);
@@ -203,7 +206,7 @@ public final class OutgoingWrites {
         shareClock(now);
     }
 
-    /** A client is about to remove the plain entry with this timestamp, which has replaced all older ones. */
+    /** A client is about to remove a key, and with it the versions from before this timestamp that peers show. */
     public void onRemovingEntry(Key key, long timestamp) {
         disseminator.setRemovedKey(key, timestamp);
     }
@@ -233,9 +236,25 @@ public final class OutgoingWrites {
     public void onPrefixEmptied(Now now, int database, byte[] prefix, long timestamp) {
         late.onPrefixRemoved(Removals.Kind.PREFIX, database, prefix, timestamp);
         if (hasPeers()) {
+            if (disseminator.isAwaited()) {
+                replication
+                        .deltas()
+                        .vanished()
+                        .withPrefix(database, prefix)
+                        .forEach(address -> removeAtPeers(now, map.keyAt(address), timestamp));
+            }
             disseminator.onPrefixEmptied(now);
         }
         shareClock(now);
+    }
+
+    /** Sends what the removal of a missing key sends. */
+    private void removeAtPeers(Now now, Key key, long timestamp) {
+        if (map.peek(key, now.nanos()) == null) {
+            disseminator.setRemovedKey(key, timestamp);
+            disseminator.onRemoving(now, key);
+            onUnchanged(now, key);
+        }
     }
 
     /** A client has given this key another ttl, whether it was there or not. Older writes get it when they arrive. */

@@ -119,6 +119,10 @@
  * missing, the difference waits ({@code EarlyDifferences}), and so does its acknowledgement ({@code DeferredAcks}). A
  * peer serves a version for a while after it was replaced, so that one fetch lets the whole chain of differences apply.
  *
+ * <p>A peer may lack the version that a client's change refers to, and show the one before it. So a touch of an unknown
+ * entry is acknowledged only when that has arrived, and a put that arrives expired ends the older versions. A removal
+ * names a timestamp before which all versions end. One by prefix sends that for the {@code VanishedKeys} too.
+ *
  * <p>A reply waits for each peer that is in sync ({@code ReplyWaits}), but only briefly for one whose process has
  * ended, because its operating system closes its connections at once. A peer that is still copying the data is not
  * waited for: it compares its data with every ready node before it reports ready.

@@ -5,15 +5,19 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.Difference;
+import io.grapevine.protocol.ReplicationMessage.Item;
+import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.replication.send.ActivePeers;
+import io.grapevine.replication.send.Disseminator;
 import io.grapevine.replication.send.PeerState;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The deltas that had a patch or an edit without its base version. A reply to a client waits until all nodes show the
- * write, so such a delta is acknowledged only when its entries have arrived. If it is forgotten before that, the peer
- * sends its changes again.
+ * The deltas that had a patch or an edit without its base version, or a client's touch without its entry. A reply to a
+ * client waits until all nodes show the write, so such a delta is acknowledged only when its entries have arrived. If it
+ * is forgotten before that, the peer sends its changes again.
  */
 public final class DeferredAcks {
 
@@ -21,12 +25,35 @@ public final class DeferredAcks {
     /** No reply waits much longer. */
     private static final long KEPT_NANOS = 1_000_000_000L;
 
-    private record Deferred(PeerState from, int session, long sequence, List<Difference> missing, long sinceNanos) {}
+    private record Deferred(PeerState from, int session, long sequence, List<Item> missing, long sinceNanos) {}
 
     /** The oldest first. */
     private final ArrayDeque<Deferred> deferred = new ArrayDeque<>();
 
-    public void add(Now now, PeerState from, Delta delta, List<Difference> missing) {
+    /** The items of a delta that have to wait for an entry. */
+    public static List<Item> unapplied(OrMap map, Delta delta) {
+        List<Item> missing = new ArrayList<>(0);
+        for (Item item : delta.items()) {
+            if (lacksEntry(map, item)) {
+                missing.add(item);
+            }
+        }
+        return missing;
+    }
+
+    /** An entry that has lapsed here returns only for a later touch that leaves it some time. */
+    private static boolean lacksEntry(OrMap map, Item item) {
+        if (item instanceof Touch touch) {
+            return Disseminator.isFirstHop(touch.hops())
+                    && map.dots().state(touch.dot()) == OrMap.State.UNKNOWN
+                    && (!map.lapsed().contains(touch.dot())
+                            || touch.leftNanos() > 0
+                                    && touch.touch() > map.lapsed().touchOf(touch.dot()));
+        }
+        return item instanceof Difference difference && map.dots().state(difference.dot()) == OrMap.State.UNKNOWN;
+    }
+
+    public void add(Now now, PeerState from, Delta delta, List<Item> missing) {
         if (deferred.size() == MAX_COUNT) {
             deferred.remove();
         }
@@ -43,15 +70,18 @@ public final class DeferredAcks {
             if (waitedNanos >= KEPT_NANOS) {
                 return true;
             }
-            for (Difference item : delta.missing) {
-                if (map.dots().state(item.dot()) == OrMap.State.UNKNOWN) {
+            for (Item item : delta.missing) {
+                if (lacksEntry(map, item)) {
                     return false;
                 }
             }
-            for (Difference item : delta.missing) {
-                // An entry that came another way may lack the removals and the TTL that the item carries.
-                long leftNanos = VersionedEntry.leftAfter(item.leftNanos(), waitedNanos);
-                receiver.onItem(now, delta.from.address(), item.withLeftNanos(leftNanos));
+            for (Item item : delta.missing) {
+                // An entry that came another way may lack the removals and the TTL that the item carries. The receiver
+                // keeps an early touch itself.
+                if (item instanceof Difference difference) {
+                    long leftNanos = VersionedEntry.leftAfter(difference.leftNanos(), waitedNanos);
+                    receiver.onItem(now, delta.from.address(), difference.withLeftNanos(leftNanos));
+                }
             }
             peers.onLateDelta(now, delta.from, new Delta(delta.session, delta.sequence, List.of()));
             return true;

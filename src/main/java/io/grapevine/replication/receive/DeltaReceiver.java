@@ -61,6 +61,7 @@ public final class DeltaReceiver {
     private final ReplacedLargeEntries replacedLarge;
     private final EarlyDifferences earlyDifferences = new EarlyDifferences();
     private final PartialEntries partial = new PartialEntries();
+    private final VanishedKeys vanished = new VanishedKeys();
     private final DeferredConflicts conflicts = new DeferredConflicts();
     /** Touches of entries that are not here yet, by the dot. The node that answers the request for an entry may not have heard of its last touch. */
     private final Map<Dot, EarlyTouch> earlyTouches = new LruMap<>(MAX_EARLY_TOUCHES);
@@ -110,6 +111,10 @@ public final class DeltaReceiver {
         for (DeferredConflicts.Arrival arrival : conflicts.takeAll()) {
             onItem(now, arrival.from(), new Write(arrival.at(now), arrival.kills(), arrival.hops()));
         }
+    }
+
+    public VanishedKeys vanished() {
+        return vanished;
     }
 
     public void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
@@ -174,6 +179,9 @@ public final class DeltaReceiver {
             List<Dot> dead = entryFetcher.onDead(deaths.dots());
             dead.forEach(dot -> endReplacedByPartial(now, dot));
             Entry shown = shown(dead);
+            if (shown != null) {
+                vanished.onChanged(now, shown, 0);
+            }
             if (map.mergeDead(now, dead, deaths.cause()) > 0) {
                 disseminator.forwardRemovals(now, from, shown, dead == deaths.dots() ? deaths : new Deaths(dead, deaths.cause(), deaths.hops()));
             }
@@ -327,6 +335,7 @@ public final class DeltaReceiver {
     /** Forgets the parts that came long ago. */
     public void forget(Now now) {
         partial.forget(now);
+        vanished.forget(now);
     }
 
     /** Forgets the edits that wait. */
@@ -355,6 +364,9 @@ public final class DeltaReceiver {
     public void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
         Entry entry = map.dots().entry(dot);
         boolean wasExpired = entry != null && entry.leftNanos(now.nanos()) == 0;
+        if (entry != null && touch > entry.touch()) {
+            vanished.onChanged(now, entry, leftNanos);
+        }
         if (entry != null && wasExpired && touch > entry.touch()) {
             beforeMerge.accept(now, entry.version(touch, leftNanos));
         }
@@ -392,6 +404,11 @@ public final class DeltaReceiver {
         if (merge == OrMap.Merge.KNOWN) {
             sendMissedTouch(from, version);
             keepAsBase(now, version);
+        } else if (hops != Disseminator.NOT_FORWARDED) {
+            vanished.onChanged(now, version, version.leftNanos());
+        }
+        if (merge == OrMap.Merge.DEAD && Disseminator.isFirstHop(hops)) {
+            endOlderIfExpired(now, version);
         }
         // A renewal could still bring an expired entry back, so a removal has to end that too.
         if (merge == OrMap.Merge.DEAD && map.dots().state(version.dot()) == OrMap.State.EXPIRED
@@ -419,6 +436,20 @@ public final class DeltaReceiver {
             onTouch(now, from, touch.at(now));
         }
         earlyDifferences.takeBasedOn(version.dot()).forEach(early -> apply(now, early.from(), early.at(now)));
+    }
+
+    /**
+     * A put that has expired on its way ends the older versions, as it would have done a moment earlier. Its kills do
+     * not name them if its writer knew a later one, which is still on its way here.
+     */
+    private void endOlderIfExpired(Now now, VersionedEntry put) {
+        if (put.isPlainValue() && map.dots().state(put.dot()) == OrMap.State.EXPIRED) {
+            List<Dot> older = map.typed().versions(map.keyHash(put), now.nanos()).stream()
+                    .filter(version -> version.hasShownKeyOf(put) && version.writtenAt() < put.timestamp())
+                    .map(Entry::dot)
+                    .toList();
+            map.mergeDead(now, older, RemovalCause.OVERWRITTEN);
+        }
     }
 
     /** Keeps a version that was replaced while it was on its way, because the peer's next difference starts from it. */

@@ -49,6 +49,9 @@ final class FreshnessClients {
     /** The share of the requests that have a session, that ask for a majority, and that are repeated. */
     double optionShare;
 
+    /** Whether keys are also removed by prefix, and by a TTL that runs out at once. */
+    boolean removesInAllWays;
+
     /** The nodes whose answers have to be current even if they are marked, because a client there ignores the mark. */
     Predicate<NodeProcess> hasPlainClient = node -> false;
 
@@ -226,14 +229,25 @@ final class FreshnessClients {
         });
     }
 
-    private static @Nullable WriteResult apply(ByteKeyCache cache, String key, Write write, int padding) {
+    private @Nullable WriteResult apply(ByteKeyCache cache, String key, Write write, int padding) {
         byte[] address = key.getBytes(UTF_8);
         return switch (write.kind) {
             case PUT -> cache.put(address, (write.number + " ".repeat(padding)).getBytes(UTF_8), WriteOptions.DEFAULT);
-            case DELETE -> cache.remove(address, Precondition.NONE);
+            case DELETE -> remove(cache, key, removesInAllWays ? write.number % 3 : 0);
             case ADD, REMOVE -> key.equals("set") ? changeSet(cache, address, write) : patch(cache, address, write);
             case TOUCH -> cache.touch(address, write.number * DAY_NANOS, Precondition.NONE);
         };
+    }
+
+    private static @Nullable WriteResult remove(ByteKeyCache cache, String key, int way) {
+        byte[] address = key.getBytes(UTF_8);
+        if (way == 1) {
+            new MergedValues(cache, key).removeAsPrefix();
+            return null;
+        }
+        return way == 2 && cache.peek(address, cache.nanos()) != null
+                ? cache.touch(address, 1, Precondition.NONE)
+                : cache.remove(address, Precondition.NONE);
     }
 
     private static @Nullable WriteResult changeSet(ByteKeyCache cache, byte[] key, Write write) {

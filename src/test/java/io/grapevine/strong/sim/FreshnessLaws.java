@@ -51,6 +51,18 @@ final class FreshnessLaws {
         holds(43_200_109, SlowMemberOperator::run);
     }
 
+    /** With this seed, a slow node resends a change of the document after two other copies have followed each other. */
+    @Test
+    void aFreshNodeKeepsTheFieldsThatItHasAcknowledged() {
+        holds(61_200_109, SlowMemberOperator::run);
+    }
+
+    /** With this seed, a touch ends a late put on its own node only, and a removal by prefix follows there. */
+    @Test
+    void aRemovalByPrefixReachesTheKeysThatHaveJustExpiredAtItsNode() {
+        holds(1_076, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {

@@ -39,6 +39,7 @@ final class FreshnessOperator {
         int size = simulator.pick(List.of(3, 3, 3, 4, 5));
         try (Deployment deployment = new Deployment(simulator, layout, size, simulator.chance(0.3))) {
             FreshnessOperator operator = new FreshnessOperator(deployment);
+            operator.clients.removesInAllWays = true;
             operator.clients.optionShare = simulator.pick(List.of(0.1, 0.3, 0.5));
             if (simulator.chance(0.3)) {
                 operator.clients.idle.add(simulator.pick(deployment.running()));

@@ -110,6 +110,7 @@ final class HoldingsCheck implements Consumer<Node> {
             Map.entry("ReplacedLargeEntries.lastShared", 32),
             Map.entry("EarlyDifferences.waiting", 256),
             Map.entry("DeferredAcks.deferred", 64),
+            Map.entry("VanishedKeys.byAge", (2 << 20) / 48),
             Map.entry("Deferred.missing", 16 * 1_400 / 16),
             Map.entry("DeferredConflicts.arrivals", 42_000),
             Map.entry("Arrival.kills", 512),

@@ -1,0 +1,185 @@
+package io.grapevine.strong.sim;
+
+import static io.grapevine.strong.sim.FreshnessOperator.link;
+import static io.grapevine.strong.sim.MembershipOperatorLaws.holds;
+import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.grapevine.cache.CacheEntry;
+import io.grapevine.cache.WriteOptions;
+import io.grapevine.strong.sim.Deployment.Layout;
+import io.grapevine.strong.sim.MergedStep.ValueType;
+import io.grapevine.strong.sim.Network.Cut;
+import io.grapevine.strong.sim.Network.Protocol;
+import io.grapevine.testkit.TestSize;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The reader has just stopped hearing the first writer, whose writes have reached only the second one. Once that
+ * acknowledges a write of its own unmarked, a fresh reader shows the key as it does.
+ */
+final class SecondWriterLaws {
+
+    private static final int FIRST = 0;
+    private static final int SECOND_WRITER = 1;
+    private static final int READER = 2;
+
+    private static final List<Step> KEEPING = List.of(Step.PUT, Step.ADD, Step.LONG_TOUCH);
+
+    private enum Step {
+        PUT,
+        SHORT_PUT,
+        ADD,
+        REMOVE_ELEMENT,
+        DELETE,
+        CONDITIONAL_DELETE,
+        DELETE_BY_PREFIX,
+        SHORT_TOUCH,
+        LONG_TOUCH
+    }
+
+    private record Story(ValueType type, List<Step> firsts, Step second) {
+
+        String key() {
+            return toString();
+        }
+    }
+
+    static Stream<Arguments> cases() {
+        return Stream.of(Step.values())
+                .flatMap(second -> Stream.of(false, true).map(late -> Arguments.of(second, late)));
+    }
+
+    /** @param isResent whether the second write's first datagram to the reader is lost */
+    @ParameterizedTest
+    @MethodSource("cases")
+    void aFreshReaderShowsTheKeyAsTheSecondWriterDoes(Step second, boolean isResent) {
+        List<String> differences = new ArrayList<>();
+        for (int count = 1; count <= TestSize.of(1, 2, 15); count++) {
+            holds(TestSize.seed(count), simulator -> {
+                try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                    deployment.cluster.network.setLatency(3 * MILLI);
+                    FreshnessOperator run = new FreshnessOperator(deployment);
+                    run.clients.read(2 * SECOND);
+                    stories(simulator, second).forEach(story -> play(run, story, isResent, differences));
+                }
+            });
+        }
+        assertThat(differences).isEmpty();
+    }
+
+    /**
+     * Each first write alone, and after a random one. An addition follows no end of the value, which is a named limit:
+     * it would begin another value, and the second write would not apply to the one that the reader shows.
+     */
+    private static List<Story> stories(Simulator simulator, Step second) {
+        List<Story> stories = new ArrayList<>();
+        for (ValueType type : ValueType.values()) {
+            for (Step first : Step.values()) {
+                stories.add(new Story(type, List.of(first), second));
+                Step earlier = simulator.pick(first == Step.ADD ? KEEPING : List.of(Step.values()));
+                stories.add(new Story(type, List.of(earlier, first), second));
+            }
+        }
+        return stories;
+    }
+
+    private static void play(FreshnessOperator run, Story story, boolean isResent, List<String> differences) {
+        Network network = run.deployment.cluster.network;
+        send(run, run.simulator.random.nextInt(3), story, Step.ADD, 1);
+        run.clients.read(500 * MILLI);
+
+        run.cut(EnumSet.allOf(Protocol.class), "one link", link(run.machine(FIRST), run.machine(READER)));
+        int element = 2;
+        for (Step first : story.firsts) {
+            send(run, FIRST, story, first, element++);
+            run.simulator.run(30 * MILLI);
+        }
+        boolean onlyReads =
+                onlyReads(story.second, values(run, SECOND_WRITER, story).read());
+        Cut loss = new Cut(EnumSet.of(Protocol.UDP), (from, to) -> isResent && to == run.machine(READER));
+        network.add(loss);
+        List<Boolean> marks = send(run, SECOND_WRITER, story, story.second, element);
+        run.simulator.run(2 * MILLI);
+        network.remove(loss);
+        run.simulator.runUntil(() -> !marks.isEmpty(), 2 * SECOND);
+
+        assertThat(marks).as("%s", story).containsExactly(false);
+        assertThat(NodeClient.at(run.machine(READER)).isFresh()).as("%s", story).isTrue();
+        CacheEntry written = values(run, SECOND_WRITER, story).read();
+        CacheEntry read = values(run, READER, story).read();
+        // An addition promises nothing about the elements that the first writer has yet to remove.
+        boolean isReflected = story.second == Step.ADD
+                ? read != null && MergedValues.elementsOf(read.value()).get(element)
+                : describe(read).equals(describe(written));
+        if (!onlyReads && !isReflected) {
+            differences.add(story + ": " + describe(read) + " instead of " + describe(written));
+        }
+        network.heal();
+        run.clients.read(SECOND);
+    }
+
+    private static boolean onlyReads(Step step, @Nullable CacheEntry shown) {
+        return switch (step) {
+            case REMOVE_ELEMENT ->
+                shown == null || MergedValues.elementsOf(shown.value()).isEmpty();
+            case CONDITIONAL_DELETE, SHORT_TOUCH, LONG_TOUCH -> shown == null;
+            case PUT, SHORT_PUT, ADD, DELETE, DELETE_BY_PREFIX -> false;
+        };
+    }
+
+    /** Returns a list that gets the reply's mark. */
+    private static List<Boolean> send(FreshnessOperator run, int node, Story story, Step step, int element) {
+        List<Boolean> marks = new ArrayList<>();
+        SimulatedRequest request = run.clients.requestAt(run.process(node));
+        request.begin(true, () -> {
+            apply(values(run, node, story), story.type, step, element);
+            request.reply(marks::add);
+        });
+        return marks;
+    }
+
+    private static void apply(MergedValues values, ValueType type, Step step, int element) {
+        CacheEntry before = values.read();
+        ValueType shownType = before == null ? type : MergedValues.typeOf(before);
+        switch (step) {
+            case PUT -> values.put(element, 0, WriteOptions.FOREVER);
+            case SHORT_PUT -> values.put(element, 0, MILLI);
+            case ADD -> {
+                if (shownType == ValueType.STRING) {
+                    values.put(element, 0, WriteOptions.FOREVER);
+                } else {
+                    values.add(shownType, element, 0, WriteOptions.FOREVER);
+                }
+            }
+            case REMOVE_ELEMENT -> {
+                if (shownType == ValueType.STRING || shownType == ValueType.COUNTER) {
+                    values.remove();
+                } else if (before != null) {
+                    MergedValues.elementsOf(before.value()).stream().forEach(each -> values.removeElement(type, each));
+                }
+            }
+            case DELETE -> values.remove();
+            case CONDITIONAL_DELETE -> values.ifUnchanged().remove();
+            case DELETE_BY_PREFIX -> values.removeAsPrefix();
+            case SHORT_TOUCH -> values.touch(MILLI);
+            case LONG_TOUCH -> values.touch(3_600 * SECOND);
+        }
+    }
+
+    private static MergedValues values(FreshnessOperator run, int node, Story story) {
+        return new MergedValues(run.process(node).cache(), story.key());
+    }
+
+    private static String describe(@Nullable CacheEntry entry) {
+        return entry == null ? "nothing" : entry.text() + (entry.expires() ? " with a TTL" : "");
+    }
+}
