@@ -95,7 +95,7 @@ final class CheckedLoad {
         return new CheckedLoad(server, script, perSecond, null).run(seconds);
     }
 
-    /** Sends at a fixed rate, and counts the requests that have no right response within a timeout. */
+    /** Counts the requests that have no right response within a timeout. A rate of 0 gives a closed loop. */
     static Result countingFailures(Endpoint server, Script script, int perSecond, double seconds, Duration timeout)
             throws IOException {
         return new CheckedLoad(server, script, perSecond, timeout).run(seconds);

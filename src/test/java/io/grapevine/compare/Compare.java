@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,
     StrongRestartCommand.class, SlowDiskCommand.class, BullMqCommand.class, DurableCommand.class, HitsCommand.class, BuildsCommand.class,
     HttpPeersCommand.class, BatchCommand.class, TlsCommand.class, LargePutsCommand.class, RoundTripsCommand.class,
-    OverloadCommand.class, SlowMemberCommand.class
+    OverloadCommand.class, SlowMemberCommand.class, FullCacheCommand.class
 })
 public final class Compare implements Callable<Integer> {
 

@@ -24,11 +24,16 @@ abstract class Comparison implements Callable<Integer> {
 
     @Override
     public final Integer call() throws Exception {
-        Results results = new Results(directory, spec.name());
+        Results results = new Results(directory, resultName());
         ObjectNode document = Results.document();
         measure(document, results);
         results.write(document);
         return 0;
+    }
+
+    /** The name of the files with the results. */
+    String resultName() {
+        return spec.name();
     }
 
     /** An error in the command line, or in what it names. Prints the text without a stack trace. */

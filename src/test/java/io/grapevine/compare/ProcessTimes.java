@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class ProcessTimes {
 
     /** The kernel reports times in hundredths of a second (USER_HZ). */
-    private static final long TICK_NANOS = 10_000_000;
+    static final long TICK_NANOS = 10_000_000;
     private static final int USER_TIME = 11;
     private static final int SYSTEM_TIME = 12;
     private static final int CHILDREN_USER_TIME = 13;

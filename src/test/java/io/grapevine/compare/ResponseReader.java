@@ -5,12 +5,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Collects one HTTP/1.1 response at a time from the reads of a connection. A body needs a {@code Content-Length}. */
+/**
+ * Collects one HTTP/1.1 response at a time from the reads of a connection. A body needs a {@code Content-Length}.
+ *
+ * <p>It also reads Redis replies other than arrays, so that both protocols can get the same load. Their status is 404
+ * for nil, 500 for an error, and otherwise 200.
+ */
 final class ResponseReader {
 
     private static final String LENGTH = "\r\ncontent-length:";
     private static final String CHUNKED = "\r\ntransfer-encoding:";
     private static final String STALE = "\r\ngrapevine-stale:";
+    private static final String CLOSE = "\r\nconnection: close";
     private static final int STATUS_AT = "HTTP/1.1 ".length();
 
     private byte[] bytes = new byte[1_024];
@@ -21,6 +27,7 @@ final class ResponseReader {
     private int bodyBytes;
     private int status;
     private boolean isMarked;
+    private boolean isLast;
 
     /** @param body one character per byte */
     record Response(int status, String body) {}
@@ -34,6 +41,9 @@ final class ResponseReader {
         }
         received.get(bytes, size, count);
         size += count;
+        if (size > 0 && bytes[0] != 'H') {
+            return readRedisReply();
+        }
         if (bodyAt == 0) {
             readHead();
         }
@@ -52,6 +62,27 @@ final class ResponseReader {
         return isMarked;
     }
 
+    /** Whether the last response has ended its connection. */
+    boolean wasLast() {
+        return isLast;
+    }
+
+    private @Nullable Response readRedisReply() {
+        String text = new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
+        int lineEnd = text.indexOf("\r\n");
+        if (lineEnd < 0) {
+            return null;
+        }
+        int length = bytes[0] == '$' ? Integer.parseInt(text, 1, lineEnd, 10) : -1;
+        if (length >= 0 && size < lineEnd + length + 4) {
+            return null;
+        }
+        size = 0;
+        return length >= 0
+                ? new Response(200, text.substring(lineEnd + 2, text.length() - 2))
+                : new Response(bytes[0] == '$' ? 404 : bytes[0] == '-' ? 500 : 200, text.substring(1, lineEnd));
+    }
+
     private void readHead() {
         String text = new String(bytes, 0, size, StandardCharsets.ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");
@@ -62,12 +93,15 @@ final class ResponseReader {
         bodyAt = end + 4;
         bodyBytes = 0;
         isMarked = false;
+        isLast = false;
         for (int at = text.indexOf('\r'); at < end; at = text.indexOf('\r', at + 1)) {
             if (text.regionMatches(true, at, LENGTH, 0, LENGTH.length())) {
                 bodyBytes = Integer.parseInt(text.substring(at + LENGTH.length(), text.indexOf('\r', at + 1))
                         .strip());
             } else if (text.regionMatches(true, at, STALE, 0, STALE.length())) {
                 isMarked = true;
+            } else if (text.regionMatches(true, at, CLOSE, 0, CLOSE.length())) {
+                isLast = true;
             } else if (text.regionMatches(true, at, CHUNKED, 0, CHUNKED.length())) {
                 throw new IllegalStateException("a response has no Content-Length:\n" + text);
             }

@@ -15,6 +15,7 @@
  * <li>{@code http-peers}, requests a second with 10 % writes and with only writes: 4.4 and 4.5 times those of
  *     Infinispan, and 1.5 and 0.9 times those of Webdis. Of Webdis' rate also: read and renew 0.75, count 0.6, and a PUT of 20 KB 0.35. A round trip of
  *     1 ms between the nodes leaves 0.8 of that last rate. The processor time of a PUT grows no faster than its size.
+ * <li>{@code full-cache}: {@link io.grapevine.compare.FullCacheRow} has the goals, and a rolling restart gives no failed call and no wrong login.
  * <li>{@code batch}, processor time: a batch of 20 reads 0.25 of 20 GETs, and a batch of 200 10 times one of 20.
  * <li>{@code http}, against a bare Vert.x server: GET 0.95, 16 pipelined 0.80; PUT at one of three nodes 0.60. A token costs at most 5 %.
  * <li>{@code redis}, against redis-server, single and 16 pipelined: GET 1.0 and 1.2; SET 1.0; INCR and HSET 0.95 and 0.9; LPUSH 0.95 and 0.8; SADD and ZADD 0.95 and
