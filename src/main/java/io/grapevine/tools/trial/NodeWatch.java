@@ -144,6 +144,9 @@ final class NodeWatch implements Runnable {
         for (Object prefix : Json.items(Json.field(view, "strong"), "prefixes")) {
             troubles.onStrong(String.valueOf(prefix).replaceFirst("^@0(:|$)", ""));
         }
+        if (SentinelsAgree.lacksLeader(view)) {
+            troubles.addLeaderless(node, viewedNanos, now);
+        }
         Map<String, Boolean> inSync = new HashMap<>();
         long latest = 0;
         List<?> members = Json.items(view, "members");

@@ -33,10 +33,18 @@ final class SeenEverywhere extends Judge {
         troubles.askLater(writer == null ? call.node() : writer, call.node(), writtenNanos, call.endedNanos(),
                 () -> {
                     // For a strong key, a third node may have had it alone.
-                    if (!troubles.canLose(key.name(), writtenNanos, writtenNanos + NothingUndone.SPREAD_NANOS)) {
+                    if (!troubles.canLose(key.name(), writtenNanos, writtenNanos + NothingUndone.SPREAD_NANOS)
+                            && !isMarkedWithoutLeader(key, call)) {
                         fault(text(key, call, writer, shown(key, expected), shown(key, got), writtenNanos));
                     }
                 });
+    }
+
+    /** A node without a leader answers a read of a strong key from its own copy, and says so with the mark. */
+    private boolean isMarkedWithoutLeader(OwnedKey key, Call call) {
+        return call.isMarked()
+                && troubles.isStrong(key.name())
+                && troubles.wasLeaderless(call.node(), call.beganNanos(), call.endedNanos());
     }
 
     /** All values begin with their key. */

@@ -55,12 +55,17 @@ final class SentinelsAgree extends Judge {
 
     /** Takes a node's answer to {@code GET /v1/cluster}. */
     void onView(TestedNode node, @Nullable Object view) {
-        Object strong = Json.field(view, "strong");
-        if (!Json.items(strong, "prefixes").isEmpty() && Json.field(strong, "leader") == null) {
+        if (lacksLeader(view)) {
             withoutLeader.add(node);
         } else {
             withoutLeader.remove(node);
         }
+    }
+
+    /** Whether a node has strong keys, and knows no leader. */
+    static boolean lacksLeader(@Nullable Object view) {
+        Object strong = Json.field(view, "strong");
+        return !Json.items(strong, "prefixes").isEmpty() && Json.field(strong, "leader") == null;
     }
 
     /** Whether the sentinels name one node. For each node without a leader, one of them may name nobody. */

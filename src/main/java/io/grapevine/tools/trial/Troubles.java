@@ -41,6 +41,8 @@ final class Troubles {
 
     private final long seenNanos;
     private final Map<Place, Deque<Time>> times = new HashMap<>();
+    /** When each node reported no leader of the strong keys, by its name. That excuses nothing but marked reads. */
+    private final Map<String, Deque<Time>> leaderless = new HashMap<>();
     private final Deque<Question> waiting = new ArrayDeque<>();
     /** When the last restart of each node was seen, by its name. */
     private final Map<String, Long> restarts = new HashMap<>();
@@ -88,7 +90,19 @@ final class Troubles {
     }
 
     synchronized void add(String one, String other, long fromNanos, long toNanos) {
-        Deque<Time> known = times.computeIfAbsent(place(one, other), any -> new ArrayDeque<>());
+        add(times.computeIfAbsent(place(one, other), any -> new ArrayDeque<>()), fromNanos, toNanos);
+    }
+
+    synchronized void addLeaderless(TestedNode node, long fromNanos, long toNanos) {
+        add(leaderless.computeIfAbsent(node.name(), any -> new ArrayDeque<>()), fromNanos, toNanos);
+    }
+
+    /** Whether a node reported no leader of the strong keys in this time. */
+    synchronized boolean wasLeaderless(TestedNode node, long fromNanos, long toNanos) {
+        return overlaps(leaderless.getOrDefault(node.name(), new ArrayDeque<>()), fromNanos, toNanos);
+    }
+
+    private static void add(Deque<Time> known, long fromNanos, long toNanos) {
         Time last = known.peekLast();
         if (last != null && fromNanos - last.toNanos <= ECHO_NANOS) {
             known.removeLast();

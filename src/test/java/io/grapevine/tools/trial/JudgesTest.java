@@ -15,6 +15,8 @@ import java.util.stream.LongStream;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows each judge a right history, and the same with one mistake in it. */
 final class JudgesTest {
@@ -188,6 +190,25 @@ final class JudgesTest {
         Call read = new Call(call(TWO, 2).command(), TWO, "c1", past + 1, past + 2, Reply.OK, false, true);
         judge.onSeen(key, read, "key=2", "key=1", false);
         assertThat(verdict(judge).texts()).singleElement().asString().contains("got 1, marked as stale, instead of 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "strong:key, true, node-2, 0",
+        "strong:key, false, node-2, 1",
+        "strong:key, true, node-1, 1",
+        "merged:key, true, node-2, 1"
+    })
+    void aNodeWithoutALeaderMayShowAnOldStrongKeyOnlyWithTheMark(
+            String name, boolean isMarked, String leaderless, int faultCount) {
+        troubles.onStrong("strong:");
+        SeenEverywhere judge = new SeenEverywhere(troubles);
+        OwnedKey key = new OwnedKey(name);
+        key.onWritten(call(ONE, 0));
+        Call read = new Call(call(TWO, 2).command(), TWO, "c1", past + 1, past + 2, Reply.OK, false, isMarked);
+        judge.onSeen(key, read, name + "=2", name + "=1", false);
+        troubles.addLeaderless(leaderless.equals(ONE.name()) ? ONE : TWO, past, past + SECOND);
+        assertThat(verdict(judge).faults()).isEqualTo(faultCount);
     }
 
     @Test
