@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.testkit.Slow;
+import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.LeaseBudget;
 import io.grapevine.tools.sim.SimulatedCluster;
 import io.grapevine.tools.sim.SimulatedCluster.Member;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,29 +42,43 @@ final class RoughRoadScenario {
         }
     }
 
+    private record Outcome(long exchangeCount, long joinNanos) {}
+
+    /** A few lost datagrams can hold up one exchange for seconds, so the limits apply to the median run. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void exchangesFinishUnderWritesOnASlowNetwork(int count) {
-        SimulatedCluster cluster = ready(52, count);
-        cluster.syncWrites = false;
+        List<Outcome> outcomes = IntStream.rangeClosed(1, TestSize.of(7, 41))
+                .mapToObj(run -> writeAndJoin(TestSize.seed(run), count))
+                .toList();
+        assertThat(median(outcomes, Outcome::exchangeCount)).as("%s", outcomes).isGreaterThanOrEqualTo(3L * count);
+        assertThat(median(outcomes, Outcome::joinNanos)).as("%s", outcomes).isLessThan(5 * SECOND);
+    }
+
+    private static long median(List<Outcome> outcomes, ToLongFunction<Outcome> figure) {
+        return outcomes.stream().mapToLong(figure).sorted().toArray()[outcomes.size() / 2];
+    }
+
+    private static Outcome writeAndJoin(long seed, int count) {
+        SimulatedCluster cluster = ready(seed, count);
         cluster.minDelay = 45 * MILLI;
         cluster.maxDelay = 55 * MILLI;
         cluster.loss = 0.1;
-        SplittableRandom random = new SplittableRandom(51);
+        SplittableRandom random = new SplittableRandom(seed);
         write(cluster, random, count, 5 * SECOND);
         long doneBefore = exchangesDone(cluster);
         write(cluster, random, count, 10 * SECOND);
         long done = exchangesDone(cluster) - doneBefore;
-        assertThat(done).isGreaterThanOrEqualTo(3L * count);
         Member late = cluster.join("late");
         long began = cluster.nanos();
-        while (!late.ready() && cluster.nanos() - began < 10 * SECOND) {
+        while (!late.ready() && cluster.nanos() - began < 30 * SECOND) {
             write(cluster, random, count, 100 * MILLI);
         }
-        assertThat(late.ready()).isTrue();
-        assertThat(cluster.nanos() - began).isLessThan(5 * SECOND);
+        assertThat(late.ready()).as("seed %s", seed).isTrue();
+        Outcome outcome = new Outcome(done, cluster.nanos() - began);
         cluster.loss = 0;
         cluster.await("equal", 10 * SECOND, cluster::equal);
+        return outcome;
     }
 
     /** Nodes with timeouts that suit such a slow network. */
