@@ -1857,6 +1857,7 @@ components:
         time: {type: string, format: date-time}
         value: {type: string, description: 'The value, if it is UTF-8.'}
         base64: {type: string, format: byte, description: 'The value, if it is not UTF-8.'}
+        valueOmitted: {type: boolean, description: 'True if the value was asked for, but is too large for the feed.'}
         reason: {type: string}
     Counter:
       type: object

@@ -1,5 +1,6 @@
 package io.grapevine.cache;
 
+import io.grapevine.types.TypedValue;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -86,16 +87,27 @@ public final class Change {
     /** A copy of the value; null if it has more than {@link ChangeLog#MAX_VALUE_BYTES}, is a collection of many elements, or cannot be read by this release. */
     public byte @Nullable [] value() {
         CacheEntry kept = entry;
-        return kept == null || !kept.isReadable() ? null : kept.value();
+        return kept == null ? null : valueOfKept(kept);
     }
 
     /** As {@link #value()}, for an entry that has not changed. */
     public static byte @Nullable [] valueOf(CacheEntry entry) {
-        return isKept(entry) && entry.isReadable() ? entry.value() : null;
+        return isKept(entry) ? valueOfKept(entry) : null;
     }
 
+    private static byte @Nullable [] valueOfKept(CacheEntry entry) {
+        boolean isSent = entry.isReadable() && (!isDocument(entry) || entry.valueLength() <= ChangeLog.MAX_VALUE_BYTES);
+        return isSent ? entry.value() : null;
+    }
+
+    /** Only the text of a document counts. Its length is an estimate here, and {@link #valueOfKept} has the last word. */
     private static boolean isKept(CacheEntry entry) {
-        return entry.heldValueBytes() <= ChangeLog.MAX_VALUE_BYTES;
+        return entry.heldValueBytes() <= ChangeLog.MAX_VALUE_BYTES
+                || isDocument(entry) && entry.listedLength() <= 2 * ChangeLog.MAX_VALUE_BYTES;
+    }
+
+    private static boolean isDocument(CacheEntry entry) {
+        return entry.type() == TypedValue.Type.DOCUMENT && entry.isReadable();
     }
 
     /** What keeping this change keeps in memory. */

@@ -20,7 +20,7 @@ public final class ChangeLog {
     static final int MAX_CHANGES = 65_536;
 
     static final long MAX_BYTES = SmallHeap.limit(16 << 20);
-    /** Larger values are not kept, nor are collections of so many elements that the map holds them as trees. */
+    /** Larger values are not kept, nor are collections other than documents that the map holds as trees. */
     public static final int MAX_VALUE_BYTES = 64 << 10;
 
     private static final Pattern ID = Pattern.compile("([0-9a-f]{16})-(0|[1-9][0-9]{0,17})");

@@ -39,9 +39,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@code GET /v1/changes} with real connections. */
 @Slow
@@ -111,11 +115,72 @@ class ChangesTest {
             JsonNode large = next(feed);
             assertThat(large.path("size").asInt()).isEqualTo(65_537);
             assertThat(large.has("value") || large.has("base64")).isFalse();
+            assertThat(large.path("valueOmitted").asBoolean()).isTrue();
             assertThat(text(next(feed), "value")).hasSize(65_536);
             JsonNode hash = next(feed);
             assertThat(text(hash, "value")).isEqualTo(node.get("/v1/entries/values/hash").body()).isEqualTo("{\"f\":\"1\"}");
             assertThat(text(hash, "contentType")).isEqualTo("application/json");
             assertThat(next(feed).has("value")).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, true", "4000, true", "5000, false"})
+    void aDocumentIsOmittedOnlyForTheSizeOfItsText(int fieldCount, boolean fits) {
+        String key = "document-" + fieldCount + "/";
+        String json = IntStream.range(0, fieldCount)
+                .mapToObj(i -> "\"f" + (10_000 + i) + "\":true")
+                .collect(Collectors.joining(",", "{", "}"));
+        node.put("/v1/entries/" + key, json, "Content-Type", "application/json");
+        try (FeedClient changes = follow("values=true&prefix=" + key)) {
+            node.send(HttpMethod.PATCH, "/v1/entries/" + key, Buffer.buffer("{\"f10000\":false}"),
+                    "Content-Type", "application/merge-patch+json");
+            try (FeedClient list = follow("list=true&values=true&prefix=" + key)) {
+                assertThat(text(next(list), "kind")).isEqualTo("reset");
+                for (JsonNode message : List.of(next(changes), next(list))) {
+                    assertThat(text(message, "value")).isEqualTo(fits ? node.get("/v1/entries/" + key).body() : "");
+                    assertThat(message.has("valueOmitted")).isEqualTo(!fits);
+                }
+            }
+        }
+    }
+
+    /** The lists before the last one have over a thousand parts on each event loop, with a pause behind each. */
+    @Test
+    void aListWaitsForEarlierOnesAndHasHeartbeatsMeanwhile() throws IOException {
+        int keyCount = 3_000;
+        IntStream.range(0, keyCount).forEach(i -> cache().put("crowd/" + i, new byte[0], WriteOptions.DEFAULT));
+        OpenFeeds feeds = node.endpoint.feeds();
+        long sentBefore = feeds.sent();
+        List<RawClient> earlier = new ArrayList<>();
+        try {
+            while ((long) earlier.size() * keyCount - (feeds.sent() - sentBefore) < 1_500_000) {
+                earlier.add(node.raw().request("GET", "/v1/changes?prefix=crowd/&list=true"));
+            }
+            await().atMost(Patience.TIME).until(() -> feeds.readers() >= earlier.size());
+            try (FeedClient last = follow("prefix=crowd/&list=true")) {
+                assertThat(text(next(last), "kind")).isEqualTo("reset");
+                JsonNode heartbeat = FeedClient.json(requireNonNull(last.line()));
+                assertThat(text(heartbeat, "kind")).isEqualTo("heartbeat");
+                assertThat(heartbeat.path("id").isNull()).isTrue();
+
+                long sentAtClose = feeds.sent();
+                long leftCount = (long) earlier.size() * keyCount - (sentAtClose - sentBefore);
+                for (RawClient client : earlier) {
+                    client.close();
+                }
+                Set<String> keys = new TreeSet<>();
+                for (JsonNode message = next(last); text(message, "kind").equals("exists"); message = next(last)) {
+                    assertThat(keys.add(text(message, "key"))).isTrue();
+                }
+                assertThat(keys).hasSize(keyCount);
+                assertThat(feeds.sent() - sentAtClose).as("clients that have gone get no list").isLessThan(leftCount);
+            }
+        } finally {
+            for (RawClient client : earlier) {
+                client.close();
+            }
+            node.delete("/v1/entries?prefix=crowd/");
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -68,8 +68,8 @@ final class ChangeFeed {
     private final StalenessWatch staleness;
     /** The number of the change that is sent next. */
     private long next;
-    /** Parts of lists that wait for their turn. */
-    private final Queue<Runnable> parts = new ArrayDeque<>();
+    /** The clients whose lists can go on, in the order of their turns. */
+    private final Deque<FeedReader> listing = new ArrayDeque<>();
     private boolean isListing;
     private boolean isOver;
 
@@ -141,6 +141,7 @@ final class ChangeFeed {
     void remove(FeedReader reader) {
         if (readers.remove(reader)) {
             index.remove(reader.prefix(), reader);
+            listing.remove(reader);
             open.onClosed();
             if (readers.isEmpty()) {
                 // The next client may be on its way: the last one can go while that one is added.
@@ -158,9 +159,18 @@ final class ChangeFeed {
         }
     }
 
-    /** Runs a part of a list. There is a pause behind each, however many clients want a list. */
-    void queue(Runnable part) {
-        parts.add(part);
+    /**
+     * Lets a client get the next part of its list. There is a pause behind each part, however many clients want a list.
+     * Lists finish one after the other, because in turns all would finish last, and each would hold a page meanwhile.
+     *
+     * @param keepsTurn whether it goes before the lists that wait
+     */
+    void queue(FeedReader reader, boolean keepsTurn) {
+        if (keepsTurn) {
+            listing.addFirst(reader);
+        } else {
+            listing.addLast(reader);
+        }
         if (!isListing) {
             isListing = true;
             later(this::runPart);
@@ -168,11 +178,11 @@ final class ChangeFeed {
     }
 
     private void runPart() {
-        Runnable part = parts.poll();
-        isListing = part != null;
-        if (part != null) {
+        FeedReader reader = listing.poll();
+        isListing = reader != null;
+        if (reader != null) {
             try {
-                part.run();
+                reader.sendList();
             } finally {
                 vertx.setTimer(TimeUnit.NANOSECONDS.toMillis(Scan.PAUSE_NANOS), timer -> runPart());
             }

@@ -1,9 +1,11 @@
 package io.grapevine.http.feed;
 
+import com.fasterxml.jackson.core.JsonGenerator;
 import io.grapevine.cache.Change;
 import io.grapevine.cache.KeyPage;
 import io.grapevine.http.entries.KeyPageJson;
 import io.grapevine.http.syntax.JsonText;
+import java.io.IOException;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +26,18 @@ final class ChangeJson {
                 KeyPageJson.writeEtag(json, change.row().version());
             }
             json.writeStringField("time", change.time().truncatedTo(ChronoUnit.MILLIS).toString());
-            if (value != null) {
-                KeyPageJson.writeValue(json, value);
+            if (hasValue) {
+                writeValue(json, value);
             }
         });
+    }
+
+    private static void writeValue(JsonGenerator json, byte @Nullable [] value) throws IOException {
+        if (value == null) {
+            json.writeBooleanField("valueOmitted", true);
+        } else {
+            KeyPageJson.writeValue(json, value);
+        }
     }
 
     /** The size of a value that merges is known only with its text. */
@@ -36,17 +46,20 @@ final class ChangeJson {
     }
 
     /** An entry that is there before the changes. */
+    static byte[] exists(KeyPage.Row row) {
+        return write(null, "exists", 320, json -> KeyPageJson.writeFields(json, row));
+    }
+
+    /** As {@link #exists(KeyPage.Row)}, with its value, which is null if it is omitted. */
     static byte[] exists(KeyPage.Row row, byte @Nullable [] value) {
         return write(null, "exists", 320 + (value == null ? 0 : value.length + value.length / 2), json -> {
-            KeyPageJson.writeFields(json, row);
-            if (value != null) {
-                KeyPageJson.writeValue(json, value);
-            }
+            KeyPageJson.writeFields(json, sized(row, value));
+            writeValue(json, value);
         });
     }
 
-    /** Tells that nothing has happened since the change with this id. */
-    static byte[] heartbeat(String id) {
+    /** Tells that nothing has happened since the change with this id, which is null during a list. */
+    static byte[] heartbeat(@Nullable String id) {
         return write(id, "heartbeat", 64, json -> {});
     }
 

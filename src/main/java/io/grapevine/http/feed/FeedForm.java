@@ -66,7 +66,9 @@ enum FeedForm {
      * Tells the client that nothing has happened, and where it continues. An event without data changes only the id that a browser remembers, and no program
      * gets it.
      */
-    byte[] heartbeat(String id) {
-        return hasEvents ? ("id: " + id + "\n\n").getBytes(StandardCharsets.US_ASCII) : message(id, ChangeJson.heartbeat(id));
+    byte[] heartbeat(@Nullable String id) {
+        return hasEvents
+                ? ("id: " + (id == null ? "" : id) + "\n\n").getBytes(StandardCharsets.US_ASCII)
+                : message(id, ChangeJson.heartbeat(id));
     }
 }

@@ -24,6 +24,7 @@ final class FeedList {
     private @Nullable PageScan scan;
     private Iterator<KeyPage.Row> rows = Collections.emptyIterator();
     private boolean isLastPage;
+    private String lastListed = "";
 
     FeedList(ByteKeyCache cache, byte[] prefix, boolean withValues) {
         this.cache = cache;
@@ -55,9 +56,21 @@ final class FeedList {
         }
         byte[] json = null;
         while (json == null && rows.hasNext()) {
-            json = withValues ? readWithValue(rows.next().key()) : ChangeJson.exists(rows.next(), null);
+            KeyPage.Row row = rows.next();
+            lastListed = row.key();
+            json = withValues ? readWithValue(row.key()) : ChangeJson.exists(row);
         }
         return json;
+    }
+
+    /** Frees the rest of the page, which {@link #next} then reads again. */
+    void releasePage() {
+        byte[] lastKey = rows.hasNext() ? KeyText.decode(lastListed.getBytes(StandardCharsets.UTF_8)) : null;
+        if (lastKey != null) {
+            after = lastKey;
+            rows = Collections.emptyIterator();
+            isLastPage = false;
+        }
     }
 
     /** Reads an entry again, because a page has no values, and may be old. Returns null if the entry is gone. */

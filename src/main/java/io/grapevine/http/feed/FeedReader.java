@@ -22,6 +22,8 @@ final class FeedReader {
     /** How many changes are looked at before others have their turn. */
     private static final int SLICE = 4_096;
     private static final int HEARTBEAT_SECONDS = 2;
+    /** After so many parts, a long list lets the others go first. */
+    private static final int PARTS_PER_TURN = 32;
     /** An unready node keeps younger feeds, because a client that knows no other node comes straight back. */
     private static final long MIN_AGE_NANOS = 5_000_000_000L;
 
@@ -44,6 +46,7 @@ final class FeedReader {
     private @Nullable FeedList list;
     /** Whether the list continues when the client has taken more. */
     private boolean isListWaiting;
+    private int listPartCount;
     /** Whether the client was last told that it may lack changes. */
     private boolean isStale;
     private boolean isClosed;
@@ -97,7 +100,7 @@ final class FeedReader {
         send(Buffer.buffer(reset(reason)));
         if (wantsList) {
             list = new FeedList(exchange.loop().cache(), prefix, form.hasValues());
-            feed.queue(this::sendList);
+            feed.queue(this, false);
         }
     }
 
@@ -109,13 +112,20 @@ final class FeedReader {
 
     // ---- the list
 
-    private void sendList() {
+    /** Sends the next part of the list. */
+    void sendList() {
         attempt(this::sendEntries);
     }
 
     private void sendEntries() {
         FeedList entries = list;
         if (entries == null || isClosed) {
+            return;
+        }
+        if (listPartCount++ == 0 && hasEndedInput()) {
+            // The client has probably gone while it waited. This makes its system say so, before the next turn.
+            send(Buffer.buffer(form.heartbeat(null)));
+            feed.queue(this, false);
             return;
         }
         byte[] entry = entries.next();
@@ -132,9 +142,18 @@ final class FeedReader {
             catchUp();
         } else if (isFull()) {
             isListWaiting = true;
+            entries.releasePage();
         } else {
-            feed.queue(this::sendList);
+            continueList(entries);
         }
+    }
+
+    private void continueList(FeedList entries) {
+        boolean keepsTurn = listPartCount % PARTS_PER_TURN != 0;
+        if (!keepsTurn) {
+            entries.releasePage();
+        }
+        feed.queue(this, keepsTurn);
     }
 
     // ---- changes
@@ -227,9 +246,9 @@ final class FeedReader {
     }
 
     private void onSent() {
-        if (isListWaiting && !isFull()) {
+        if (list != null && isListWaiting && !isFull()) {
             isListWaiting = false;
-            feed.queue(this::sendList);
+            continueList(list);
         } else if (hasUnsentChanges() && list == null) {
             feed.later(this::catchUp);
         }
@@ -284,12 +303,14 @@ final class FeedReader {
 
     /**
      * Called once a second. A heartbeat keeps the connection open. A client that sends nothing more gets one each second: it may have gone, which only the next
-     * bytes that are sent will show.
+     * bytes that are sent will show. So does one that waits for its list.
      */
     void onSecond() {
         quietSeconds++;
         if (isBehind && next < feed.next() && feed.log().get(next) == null) {
             cut();
+        } else if (list != null && unsentBytes == 0) {
+            send(Buffer.buffer(form.heartbeat(null)));
         } else if (list == null && !hasUnsentChanges() && unsentBytes == 0
                 && (quietSeconds >= HEARTBEAT_SECONDS || hasEndedInput())) {
             send(Buffer.buffer(form.heartbeat(feed.log().id(feed.next() - 1))));
