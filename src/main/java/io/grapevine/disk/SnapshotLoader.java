@@ -105,6 +105,10 @@ final class SnapshotLoader {
         report(NodeEvent.Level.INFO, "snapshot-loaded", count + " entries from " + file + ", written "
                 + ageSeconds + " s ago; " + restoration.expiredCount() + " others have reached their ttl"
                 + (strongCount == 0 ? "" : "; " + strongCount + " of the entries are strong keys"));
+        if (outline.trailingBytes() > 0) {
+            report(NodeEvent.Level.WARN, "snapshot-has-text", file + " is complete, but is followed by "
+                    + outline.trailingBytes() + " bytes of text, which were ignored");
+        }
         if (restoration.overLimitCount() > 0) {
             report(NodeEvent.Level.WARN, "snapshot-roomless", restoration.overLimitCount() + " entries of " + file
                     + " were not loaded: they do not fit into cache.maxBytes");

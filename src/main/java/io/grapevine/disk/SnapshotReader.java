@@ -31,6 +31,9 @@ public final class SnapshotReader implements Closeable {
     /** The length and the checksum of a block, and the first byte of its body, which is its kind. */
     private static final int PEEK_BYTES = 2 * Integer.BYTES + 1;
 
+    /** The most text that is ignored behind the last block. */
+    private static final int MAX_TRAILING_BYTES = 4 << 10;
+
     /** Stands for the length of a stream. */
     private static final long UNKNOWN_BYTES = Long.MAX_VALUE;
 
@@ -41,8 +44,10 @@ public final class SnapshotReader implements Closeable {
     /** The value of {@link #whole} before the last block. */
     private int wholeBefore;
 
-    /** The first and the last block of a complete file. */
-    record Outline(Head head, End end) {}
+    private int trailingBytes;
+
+    /** The first and the last block of a complete file, and the length of the text behind it. */
+    record Outline(Head head, End end, int trailingBytes) {}
 
     public SnapshotReader(Path file) throws IOException, InvalidSnapshotException {
         this(file, BUFFER_BYTES);
@@ -116,7 +121,7 @@ public final class SnapshotReader implements Closeable {
             if (end.checksum() != input.wholeBefore) {
                 throw InvalidSnapshotException.damaged("the checksum of the file is wrong");
             }
-            return new Outline(head, end);
+            return new Outline(head, end, input.trailingBytes);
         }
     }
 
@@ -207,7 +212,7 @@ public final class SnapshotReader implements Closeable {
 
     /** @param keepsLong if false, a long block is only checked, in constant memory, and its body is returned empty */
     private byte @Nullable [] body(boolean keepsLong) throws IOException, InvalidSnapshotException {
-        if (left == 0 || isStream && hasStreamEnded()) {
+        if (left == 0 || isStream && hasStreamEnded() || skipTrailingText()) {
             return null;
         }
         wholeBefore = (int) whole.getValue();
@@ -231,6 +236,28 @@ public final class SnapshotReader implements Closeable {
             checksum.update(take(Math.min(rest, BUFFER_BYTES)));
         }
         return (int) checksum.getValue();
+    }
+
+    /**
+     * Skips the rest if it is a few lines of text, such as a tool prints at its end. A block never looks
+     * like that, because the first byte of its length is below that of a tab.
+     */
+    private boolean skipTrailingText() throws IOException {
+        in.mark(MAX_TRAILING_BYTES + 1);
+        int count = 0;
+        int last = 0;
+        int next = in.read();
+        for (; next >= '\t' && count < MAX_TRAILING_BYTES; next = in.read()) {
+            last = next;
+            count++;
+        }
+        if (next >= 0 || last != '\n') {
+            in.reset();
+            return false;
+        }
+        trailingBytes = count;
+        left = 0;
+        return true;
     }
 
     private boolean hasStreamEnded() throws IOException {

@@ -17,8 +17,9 @@ public final class SnapshotStream {
      * What a complete snapshot file says about itself.
      *
      * @param wallMillis when the node began to write it, in Unix time
+     * @param trailingBytes the length of a text that follows the snapshot, and is ignored
      */
-    public record Summary(String cluster, long wallMillis) {}
+    public record Summary(String cluster, long wallMillis, int trailingBytes) {}
 
     /** Takes the blocks of a snapshot, in their order. */
     @FunctionalInterface
@@ -52,8 +53,9 @@ public final class SnapshotStream {
      */
     public static Summary check(InputStream in) throws IOException {
         try {
-            SnapshotBlock.Head head = Objects.requireNonNull(SnapshotReader.verify(new SnapshotReader(in), null, () -> false)).head();
-            return new Summary(head.cluster(), head.wallMillis());
+            SnapshotReader.Outline outline =
+                    Objects.requireNonNull(SnapshotReader.verify(new SnapshotReader(in), null, () -> false));
+            return new Summary(outline.head().cluster(), outline.head().wallMillis(), outline.trailingBytes());
         } catch (InvalidSnapshotException e) {
             throw new IOException(e.getMessage(), e);
         }

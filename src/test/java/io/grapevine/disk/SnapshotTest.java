@@ -12,6 +12,7 @@ import io.grapevine.store.block.EntryBlock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -212,6 +213,18 @@ final class SnapshotTest {
         assertThat(machine.events).isEmpty();
         machine.driver.endLoop();
         assertThat(machine.events.get(0).text()).contains("node.1.snapshot was skipped: it belongs to the cluster sim");
+    }
+
+    @Test
+    void fileThatIsFollowedByALineOfTextIsLoadedWithAWarning() throws IOException {
+        machine.put("a", "1");
+        machine.write();
+        Files.writeString(directory.resolve("node.1.snapshot"), "pod deleted\n", StandardOpenOption.APPEND);
+        machine.restart();
+        machine.load();
+        assertThat(machine.shown()).containsOnlyKeys("a");
+        machine.driver.endLoop();
+        assertThat(machine.events).anyMatch(event -> event.text().contains("12 bytes of text"));
     }
 
     @Test

@@ -46,7 +46,7 @@ final class DiskMutants {
                 Mutant.ofTest("on disk: a file is used without checking its end", LAWS, "truncatedFileIsReplacedByThePreviousOne")
                         .edit(INPUT, "            if (last == null || !(decode(last) instanceof End end)) {",
                                 "            if (!(decode(last == null ? new byte[0] : last) instanceof End end)) {\n"
-                                        + "                return new Outline(head, new End(0, 0, 0));\n            }\n"
+                                        + "                return new Outline(head, new End(0, 0, 0), 0);\n            }\n"
                                         + "            if (last == null) {"),
                 Mutant.ofTest("on disk: checksums of blocks are not checked", LAWS, "fileWithAFlippedBitIsReplacedByThePreviousOne")
                         .edit(INPUT, "checksumOfNext(length)) != checksum", "checksumOfNext(length)) == 0 && left < 0")

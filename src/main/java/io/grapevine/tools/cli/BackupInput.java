@@ -155,7 +155,12 @@ final class BackupInput implements AutoCloseable {
 
     /** Says what to do with a file of another kind; empty if it is not one that people mistake for a backup. */
     String advice() throws IOException {
-        String start = new String(read().readNBytes(6), StandardCharsets.ISO_8859_1);
+        String start = new String(read().readNBytes(4 << 10), StandardCharsets.ISO_8859_1);
+        int offset = start.indexOf("GRAPEVIN\0");
+        if (offset > 0) {
+            return " The backup begins after " + offset + " bytes of other output, such as a message of kubectl."
+                    + " Run 'tail -c +" + (offset + 1) + " FILE | grapevine restore -'.";
+        }
         return start.isEmpty() ? " It is empty. With kubectl exec, pass -i."
                 : start.startsWith("REDIS") || start.startsWith("VALKEY") ? " It is an RDB file, which 'grapevine import' reads."
                 : start.startsWith("\u001f\u008b") ? " It is compressed: run 'gunzip -c FILE | grapevine restore -'."

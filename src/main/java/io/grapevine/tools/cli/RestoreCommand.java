@@ -91,6 +91,10 @@ final class RestoreCommand extends NodeCommand {
         } catch (IOException e) {
             throw new CommandFailure(ExitStatus.FAILED, source() + " cannot be restored: " + Reason.of(e) + "." + input.advice() + " Nothing was changed");
         }
+        if (saved.summary().trailingBytes() > 0) {
+            say("warning: the backup is followed by " + saved.summary().trailingBytes() + " bytes of text, which are"
+                    + " ignored. The command that saved it, such as 'kubectl run --rm', has probably added a line");
+        }
         if (deletes && saved.isStale()) {
             throw new CommandFailure(ExitStatus.USAGE, "--delete is not safe with " + source() + ": it was taken with"
                     + " --stale, so it may lack keys that existed. Restore it without --delete. To replace a prefix,"

@@ -9,6 +9,7 @@ import static io.grapevine.tools.cli.RestoreFixture.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.primitives.Bytes;
 import io.grapevine.app.GrapevineNode;
 import io.grapevine.cache.AtomicKeys;
 import io.grapevine.cache.ByteKeyCache;
@@ -244,6 +245,28 @@ final class RestoreTest {
             assertThat(run(node, NOTHING, "restore", directory.resolve("absent").toString()).toString()).startsWith("1 ").contains("cannot read");
             assertThat(cluster.client(0).call("POST", "/v1/restore", backup).statusCode()).isEqualTo(400);
             assertThat(contents(node)).containsOnlyKeys("0/new");
+        }
+    }
+
+    @Test
+    void textBehindABackupIsIgnoredAndTextBeforeItIsNamed() throws IOException {
+        try (Cluster cluster = start(1)) {
+            GrapevineNode node = cluster.node(0);
+            write(node, "SET a 1", "SET s:b 2");
+            byte[] backup = backUp(node);
+            assertThat(restore(node, backup)).doesNotContain("of text");
+            for (String text : List.of("\n", "\r\n", "pod \"backup\" deleted\n")) {
+                write(node, "FLUSHALL");
+                assertThat(restore(node, Bytes.concat(utf8(text), backup)))
+                        .startsWith("1 ")
+                        .contains("The backup begins after " + text.length() + " bytes", "Nothing was changed");
+                assertThat(restore(node, Bytes.concat(Arrays.copyOf(backup, backup.length - 25), utf8(text))))
+                        .startsWith("1 ");
+                assertThat(restore(node, Bytes.concat(backup, utf8(text))))
+                        .startsWith("0 ")
+                        .contains(text.length() + " bytes of text");
+                assertThat(contents(node)).containsOnlyKeys("0/a", "0/s:b");
+            }
         }
     }
 
