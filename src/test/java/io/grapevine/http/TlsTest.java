@@ -1,5 +1,6 @@
 package io.grapevine.http;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import io.vertx.ext.web.client.WebClientOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,9 +276,59 @@ class TlsTest {
                 raw.request("GET", "/health/live").status();
             }
         }).isInstanceOf(IOException.class);
+        Patience.soon().until(() -> requireNonNull(node.endpoint.tls()).refusedClients() == 1);
         WebClient http2 = webClient(node, true);
         assertThat(ServedNode.await(http2.get("127.0.0.1", "/v1/entries/a").send()).statusCode()).isEqualTo(403);
         http2.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    void anExpiredClientCertificateEndsItsConnectionsFeedsAndSessions(String protocol) throws Exception {
+        ServedNode node = start(false, true);
+        TestCertificate own = CA.issue("shop", "EC", Duration.ofSeconds(6));
+        expectEnd(node, CA.client(own), protocol, () -> Patience.soon()
+                .until(() -> System.currentTimeMillis() > own.certificate.getNotAfter().getTime()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+    void aRemovedAuthorityEndsTheConnectionsOfItsClientsOnly(String protocol) throws Exception {
+        ServedNode node = start(false, true);
+        ServerTls tls = requireNonNull(node.endpoint.tls());
+        TestCertificate other = TestCertificate.authority("other");
+        Files.writeString(directory.resolve("ca.crt"), CA.pem() + other.pem());
+        tls.reload();
+        try (RawClient staying = new RawClient(socket(CA.client(other.issue("till")), node.port(), protocol))) {
+            assertThat(staying.request("GET", "/v1/cluster").status()).isEqualTo(200);
+            expectEnd(node, CA.client(CA.issue("shop")), protocol, () -> {
+                Files.writeString(directory.resolve("ca.crt"), other.pem());
+                tls.reload();
+            });
+            assertThat(staying.request("GET", "/v1/cluster").status()).isEqualTo(200);
+        }
+    }
+
+    /** The client's context keeps its session, so its last connection tries to resume that. */
+    private static void expectEnd(ServedNode node, SSLContext client, String protocol, AutoCloseable validity)
+            throws Exception {
+        try (RawClient writer = new RawClient(socket(client, node.port(), protocol));
+                RawClient follower = new RawClient(socket(client, node.port(), protocol))) {
+            assertThat(writer.send(RawClient.put("a", "v")).status()).isEqualTo(201);
+            assertThat(follower.request("GET", "/v1/changes").head()).startsWith("HTTP/1.1 200 ");
+            validity.close();
+
+            assertThatThrownBy(() -> writer.send(RawClient.put("b", "v")).status()).isInstanceOf(IOException.class);
+            Patience.soon().until(() -> node.endpoint.feeds().readers() == 0);
+            try (RawClient again = new RawClient(socket(client, node.port(), protocol))) {
+                // Java sends no certificate of an issuer that the server does not name.
+                assertThat(again.send(RawClient.put("b", "v")).status()).isEqualTo(403);
+            } catch (IOException refused) {
+                assertThat(refused).isNotInstanceOf(SocketTimeoutException.class);
+            }
+        }
+        assertThat(node.cache.get("b")).isNull();
+        assertThat(requireNonNull(node.endpoint.tls()).refusedClients()).isGreaterThanOrEqualTo(2);
     }
 
     // ---- renewal and stop

@@ -310,6 +310,19 @@ final class RedisAccessTest {
     }
 
     @Test
+    void aSubscriberWhoseAuthorityIsRemovedIsDisconnected() throws Exception {
+        TestCertificate authority = TestCertificate.authority("ca");
+        ServerTls tls = tls(authority, false, true);
+        try (ServedRedis node = ServedRedis.start(tls);
+                RespClient client = secure(node, authority, authority.issue("shop"))) {
+            assertThat(client.run("SUBSCRIBE news")).contains("news");
+            Files.writeString(directory.resolve("ca.crt"), TestCertificate.authority("other").pem());
+            tls.reload();
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
     void speaksTls() throws Exception {
         TestCertificate authority = TestCertificate.authority("ca");
         String value = "v".repeat(100_000);

@@ -25,6 +25,9 @@ public final class HttpsMetrics {
                 orElse(1, tls -> tls.isUpToDate() ? 1 : 0));
         metrics.counter("grapevine.tls.plain.connections", "Plain connections to a port with TLS. If this grows, some clients still use http://.", http,
                 orElse(0, ServerTls::plainConnections));
+        metrics.counter("grapevine.tls.refused.clients",
+                "Handshakes and open connections that were refused because the client's certificate is not valid.",
+                http, orElse(0, ServerTls::refusedClients));
     }
 
     private static ToDoubleFunction<HttpEndpoint> orElse(double withoutTls, ToDoubleFunction<ServerTls> value) {

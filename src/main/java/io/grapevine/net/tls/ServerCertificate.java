@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A certificate that is ready for use by new connections.
@@ -23,8 +24,10 @@ import javax.net.ssl.SSLException;
  * @param name its subject
  * @param notAfter when it, or one of its issuers in the file, expires
  * @param chain the certificate, followed by its issuers
+ * @param clientAuthorities null if clients need no certificate
  */
-record ServerCertificate(TlsProvider provider, String name, Instant notBefore, Instant notAfter, List<X509Certificate> chain) {
+record ServerCertificate(TlsProvider provider, String name, Instant notBefore, Instant notAfter,
+        List<X509Certificate> chain, @Nullable ClientAuthorities clientAuthorities) {
 
     /**
      * Creates it from the content of its files.
@@ -47,7 +50,8 @@ record ServerCertificate(TlsProvider provider, String name, Instant notBefore, I
         try {
             TlsProvider provider = TlsProvider.choose(builder, clientCa != null);
             return new ServerCertificate(provider, Certificates.name(chain.get(0)), chain.get(0).getNotBefore().toInstant(),
-                    chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow(), chain);
+                    chain.stream().map(each -> each.getNotAfter().toInstant()).min(Instant::compareTo).orElseThrow(), chain,
+                    clientCa == null ? null : new ClientAuthorities(clientCa));
         } catch (SSLException | IllegalArgumentException e) {
             throw content.certificate().refusal("which Java cannot use (" + e.getMessage() + ")",
                     Certificates.ALLOWED);

@@ -1,10 +1,12 @@
 package io.grapevine.net.tls;
 
+import io.grapevine.base.LogThrottle;
 import io.grapevine.driver.LogContext;
 import io.netty.handler.ssl.SslContext;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,6 +16,7 @@ import org.slf4j.LoggerFactory;
 public final class ServerTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
+    private static final long REFUSAL_LINE_NANOS = 10_000_000_000L;
     private static final String RENEWAL_KEYS = "a key that clients can use, such as P-256 or RSA with 2048 bits;"
             + " a change to Ed448 needs a restart";
 
@@ -21,6 +24,8 @@ public final class ServerTls {
     private final TlsFiles files;
     private final boolean optional;
     private final LongAdder plainConnections = new LongAdder();
+    private final LongAdder refusedClients = new LongAdder();
+    private final LogThrottle refusalLines = new LogThrottle(REFUSAL_LINE_NANOS);
     private TlsFiles.Content content;
     private volatile ServerCertificate certificate;
     /** What was wrong with the files at the last look. Empty if nothing was. */
@@ -132,7 +137,28 @@ public final class ServerTls {
         plainConnections.increment();
     }
 
+    @Nullable ClientAuthorities clientAuthorities() {
+        return certificate.clientAuthorities();
+    }
+
+    /** Counts a client whose certificate is not valid, and logs some of them. */
+    void onClientRefused(String text) {
+        refusedClients.increment();
+        long count;
+        synchronized (refusalLines) {
+            count = refusalLines.count(System.nanoTime());
+        }
+        if (count > 0) {
+            LogContext.of(node, () -> LOG.atWarn().addKeyValue(LogContext.EVENT, "client-certificate-refused")
+                    .log("{}{}", text, count == 1 ? "" : " (" + count + " refusals since the last such line)"));
+        }
+    }
+
     // ---- for metrics
+
+    public long refusedClients() {
+        return refusedClients.sum();
+    }
 
     public long plainConnections() {
         return plainConnections.sum();

@@ -76,6 +76,9 @@ public final class TlsDetector extends ByteToMessageDecoder {
         if (context.channel().isActive()) {
             SslHandler handler = HalfClosingSslHandler.replace(tls.context().newHandler(context.alloc()));
             handler.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
+            if (tls.needsClientCertificate()) {
+                context.pipeline().addAfter(context.name(), null, new ClientCertificateWatch(tls, handler));
+            }
             context.pipeline().replace(this, null, handler);
         }
     }
