@@ -86,6 +86,7 @@ public final class GrapevineNode {
     private final Cluster cluster;
     private final Reloader reloader;
     private final NodeChecks checks;
+    private final LifecycleLog lifecycleLog;
     private final AddressWatch addressWatch;
     private final HostPort gossipAddress;
     private final HostPort httpAddress;
@@ -144,6 +145,7 @@ public final class GrapevineNode {
         this.reloader =
                 new Reloader(config, configFile, driver, ByteKeyCache.of(cache).settings(), core.access(), parts.all());
         this.checks = new NodeChecks(core, config, reloader, cluster, disk, ports.http().tls(), parts.all());
+        this.lifecycleLog = new LifecycleLog(vertx, config.name(), cluster::readiness);
         driver.run((node, now) -> node.replication().shrinkBuffers(SmallHeap.share()));
         driver.onLoopLag(metrics.loopLag("gossip"));
         driver.addEventListener(new EventLog());
@@ -236,6 +238,7 @@ public final class GrapevineNode {
         addressWatch.watch();
         driver.trackStaleness();
         ports.serve(core, cluster, metrics, administration);
+        lifecycleLog.watch();
         Snapshots kept = snapshots;
         if (kept == null) {
             parts.all().forEach(NodePart::onLoaded);
@@ -280,6 +283,7 @@ public final class GrapevineNode {
         if (nanos == 0 || stopping || refusal.isDone()) {
             return Future.succeededFuture();
         }
+        lifecycleLog.onStopping();
         cluster.onDraining();
         driver.run(Node::announceStop);
         ports.http().drain();
@@ -295,6 +299,7 @@ public final class GrapevineNode {
             return Future.succeededFuture();
         }
         stopping = true;
+        lifecycleLog.onStopping();
         long beganNanos = System.nanoTime();
         core.keys().router().staleChanges().onStopping();
         driver.run(Node::drain);
@@ -341,6 +346,7 @@ public final class GrapevineNode {
             return Future.succeededFuture();
         }
         stopping = true;
+        lifecycleLog.onStopping();
         core.keys().router().staleChanges().onStopping();
         return ports.close()
                 .eventually(this::endRosterSaver)
@@ -363,7 +369,8 @@ public final class GrapevineNode {
                     core.access().close();
                     metrics.close();
                 })
-                .eventually(() -> ListeningSockets.released(vertx));
+                .eventually(() -> ListeningSockets.released(vertx))
+                .andThen(ended -> lifecycleLog.onStopped());
     }
 
     private Future<Void> waitUntil(BooleanSupplier done, long limitMillis) {

@@ -49,6 +49,21 @@ class StartIT {
     }
 
     @Test
+    void theLogSaysThatTheNodeIsReadyStoppingAndStopped() {
+        try (Processes processes = new Processes(directory, 1)) {
+            NodeProcess node = processes.start(0, config -> config);
+            node.awaitOutput("event=node-ready");
+            assertThat(node.client().ready()).isEqualTo(200);
+            node.signal("TERM");
+            assertThat(node.awaitExit()).isZero();
+            assertThat(node.output())
+                    .containsSubsequence("event=node-ready", "event=node-stopping", "event=node-stopped")
+                    .containsOnlyOnce("event=node-stopping")
+                    .doesNotContain("event=node-unready");
+        }
+    }
+
+    @Test
     void startsFromTheEnvironmentAsDisperseDid() {
         List<Integer> ports = Ports.free(4);
         try (NodeProcess first = NodeProcess.start(
