@@ -20,6 +20,11 @@ public interface BatchedWrite {
         return null;
     }
 
+    /** Whether it has a {@link #caller} of its own. If not, it belongs to the command that runs its batch. */
+    default boolean namesCaller() {
+        return false;
+    }
+
     /** Who sent it, as in {@link CallerName#get}. */
     default @Nullable String caller() {
         return null;

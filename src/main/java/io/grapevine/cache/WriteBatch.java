@@ -78,7 +78,7 @@ public final class WriteBatch {
                 batch.keyHashBefore = next == 0 ? 0 : batch.keyHash;
                 batch.keyHash = keyHashes[next++];
                 if (named) {
-                    CallerName.set(write.caller());
+                    CallerName.set(write.namesCaller() ? write.caller() : before);
                 }
                 if (next > 1) {
                     // The first write belongs to the command that has taken the lock, which may be a script.

@@ -308,6 +308,10 @@ public final class OrMap implements KeyFactory {
         }
     }
 
+    public @Nullable WriteObserver writeObserver() {
+        return writes.observer();
+    }
+
     /** Why clients may not write now; null if they may. */
     public @Nullable String writeRefusal() {
         return writes.refusal();

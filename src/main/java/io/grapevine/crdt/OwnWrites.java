@@ -45,6 +45,10 @@ final class OwnWrites {
         this.counts = counts;
     }
 
+    @Nullable WriteObserver observer() {
+        return observer;
+    }
+
     void setObserver(@Nullable WriteObserver to) {
         observer = to;
     }

@@ -24,6 +24,25 @@ public interface WriteObserver {
      */
     void onRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause);
 
+    /** A client has asked for a removal or a touch, which also applies to older writes that arrive later. */
+    default void onRequest(long clock) {
+        // Only a log has to remember who asked.
+    }
+
+    /**
+     * A removal has ended a version that arrived after it.
+     *
+     * @param requestClock as for {@link #onRequest}, perhaps of another node; 0 if it is unknown
+     */
+    default void onLateRemove(Now now, long clock, byte[] address, Dot version, long requestClock) {
+        onRemove(now, clock, address, version, RemovalCause.REMOVED);
+    }
+
+    /** As {@link #onLateRemove}, for a touch. */
+    default void onLateTouch(Now now, long clock, Entry entry, long requestClock) {
+        onTouch(now, clock, entry);
+    }
+
     /**
      * The leader has put or touched a strong entry.
      *

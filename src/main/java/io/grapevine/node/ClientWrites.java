@@ -8,6 +8,7 @@ import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.crdt.WriteObserver;
 import io.grapevine.replication.Replication;
 import io.grapevine.replication.SyncWait;
 import io.grapevine.store.block.EntryKind;
@@ -153,7 +154,7 @@ public final class ClientWrites {
     public void onRemoved(Now now, Key key) {
         checkAccepted(key);
         if (!map.isStrong(key)) {
-            long timestamp = map.hlc().tick(now);
+            long timestamp = announce(map.hlc().tick(now));
             seams.target.whenReleased(now, later -> replication.writes().onRemoved(later, key, timestamp));
         }
     }
@@ -161,7 +162,7 @@ public final class ClientWrites {
     /** The same for the removal of a prefix. Returns its timestamp. */
     public long onPrefixRemoved(Now now, int database, byte[] prefix) {
         checkAccepted(EntryKind.PLAIN);
-        long timestamp = map.hlc().tick(now);
+        long timestamp = announce(map.hlc().tick(now));
         replication.writes().onPrefixRemoved(database, prefix, timestamp);
         return timestamp;
     }
@@ -177,9 +178,18 @@ public final class ClientWrites {
     public void onTouched(Now now, Key key, long leftNanos) {
         checkAccepted(key);
         if (!map.isStrong(key)) {
-            long timestamp = map.hlc().touch(now);
+            long timestamp = announce(map.hlc().touch(now));
             seams.target.whenReleased(now, later -> replication.writes().onTouched(now, key, leftNanos, timestamp));
         }
+    }
+
+    /** Lets the audit log note who has made the request with this timestamp, and returns that. */
+    private long announce(long timestamp) {
+        WriteObserver log = map.writeObserver();
+        if (log != null) {
+            log.onRequest(timestamp);
+        }
+        return timestamp;
     }
 
     // ---- checks

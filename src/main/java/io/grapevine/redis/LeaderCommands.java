@@ -1,8 +1,10 @@
 package io.grapevine.redis;
 
+import io.grapevine.access.Caller;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.cache.WriteAdmission;
 import io.grapevine.cache.strong.StrongKeys;
+import io.grapevine.cache.threads.CallerName;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
 import io.grapevine.redis.command.Command;
@@ -97,7 +99,10 @@ final class LeaderCommands implements CommandRunner {
             return;
         }
         if (header.kind() == Kind.FLUSH) {
-            execution.complete(RequestHeader.cursorBytes(StrongKeys.of(service.cache()).flush(header.database(), RequestHeader.readCursor(request))), false);
+            Caller caller = header.caller();
+            byte[] cursor = CallerName.as(caller == null ? null : caller.name(), () -> RequestHeader.cursorBytes(
+                    StrongKeys.of(service.cache()).flush(header.database(), RequestHeader.readCursor(request))));
+            execution.complete(cursor, false);
             return;
         }
         CommandReader reader = CommandReader.of(commands, request.readerIndex());

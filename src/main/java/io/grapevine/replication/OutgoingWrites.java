@@ -7,6 +7,7 @@ import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.crdt.WriteObserver;
 import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.replication.eviction.Evictor;
 import io.grapevine.replication.eviction.SparedEntries;
@@ -303,6 +304,11 @@ public final class OutgoingWrites {
     public void cancel(Now now, VersionedEntry write) {
         List<Dot> dead = List.of(write.dot());
         map.mergeDead(now, dead, RemovalCause.REMOVED);
+        WriteObserver log = map.writeObserver();
+        if (log != null && write.kind().isOfClients()) {
+            long request = late.removedAfter(write, write.writtenAt());
+            log.onLateRemove(now, map.hlc().tick(now), write.address(), write.dot(), request);
+        }
         Key key = map.key(write.keyBytes());
         if (write.isPlainValue()) {
             disseminator.setCancelledKey(key, write.timestamp());
@@ -341,6 +347,10 @@ public final class OutgoingWrites {
         map.merge(now, write.version(touch, leftNanos), List.of());
         Entry touched = map.dots().entry(write.dot());
         if (touched != null) {
+            WriteObserver log = map.writeObserver();
+            if (log != null) {
+                log.onLateTouch(now, map.hlc().tick(now), touched, touch);
+            }
             onTouched(now, List.of(touched));
         }
     }

@@ -63,6 +63,17 @@ final class GrowthClient implements AutoCloseable {
         this.client = new RespClient(port);
     }
 
+    /** Signs in with a token, which holds until a case reconnects. */
+    GrowthClient(int port, int size, String token) throws IOException {
+        this(port, size);
+        send("AUTH " + token);
+    }
+
+    /** Returns the reply, which may be an error. */
+    String call(List<String> words) throws IOException {
+        return client.send(RespClient.command(words)).reply();
+    }
+
     void fill(boolean areKeysStrong) throws IOException {
         send("FLUSHALL");
         addKeys();
@@ -166,12 +177,16 @@ final class GrowthClient implements AutoCloseable {
     }
 
     private String encode(String step) {
+        return RespClient.command(words(step));
+    }
+
+    List<String> words(String step) {
         List<String> words = new ArrayList<>();
         String filled = step.replace("$half", Integer.toString(size / 2)).replace("$size", Integer.toString(size)).replace("$run", Integer.toString(runCount));
         for (String word : filled.split(" ", -1)) {
             words.add(word.equals("$reply") ? lastString : word.equals("$library") ? LIBRARY : word.replace('~', ' '));
         }
-        return RespClient.command(words);
+        return words;
     }
 
     private void onReply(String step, String reply, boolean isError) {

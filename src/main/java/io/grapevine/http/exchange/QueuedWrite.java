@@ -38,6 +38,11 @@ final class QueuedWrite implements BatchedWrite {
     }
 
     @Override
+    public boolean namesCaller() {
+        return true;
+    }
+
+    @Override
     public @Nullable String caller() {
         return caller;
     }

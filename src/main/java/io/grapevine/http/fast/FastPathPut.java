@@ -45,6 +45,11 @@ final class FastPathPut extends Put {
     }
 
     @Override
+    public boolean namesCaller() {
+        return true;
+    }
+
+    @Override
     public @Nullable String caller() {
         return caller;
     }

@@ -1,11 +1,13 @@
 package io.grapevine.ops.history;
 
+import io.grapevine.base.LruMap;
 import io.grapevine.base.Now;
 import io.grapevine.cache.threads.CallerName;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.WriteObserver;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,10 +21,15 @@ final class WriteQueue implements WriteObserver {
     private static final int MANY = 1_024;
     private static final int MANY_BYTES_SHARE = 16;
 
+    /** Past it, the record of a request that takes effect late lacks its caller. */
+    private static final int MAX_REQUESTS = 16_384;
+
     private final int maxWrites;
     private final long maxBytes;
     private final boolean refuses;
     private final Runnable wake;
+    /** Who has made the latest removals and touches, by their clocks. Guarded by the node's lock. */
+    private final Map<Long, String> callers = new LruMap<>(MAX_REQUESTS);
     private QueuedWrites writes = new QueuedWrites();
     private long heldBytes;
     private long missing;
@@ -67,6 +74,24 @@ final class WriteQueue implements WriteObserver {
     @Override
     public void onRemove(Now now, long clock, byte[] address, Dot dot, RemovalCause cause) {
         prepareRemove(now, clock, address, dot, cause).run();
+    }
+
+    @Override
+    public void onRequest(long clock) {
+        String caller = CallerName.get();
+        if (caller != null) {
+            callers.put(clock, caller);
+        }
+    }
+
+    @Override
+    public void onLateRemove(Now now, long clock, byte[] address, Dot version, long requestClock) {
+        CallerName.run(callers.get(requestClock), () -> onRemove(now, clock, address, version, RemovalCause.REMOVED));
+    }
+
+    @Override
+    public void onLateTouch(Now now, long clock, Entry entry, long requestClock) {
+        CallerName.run(callers.get(requestClock), () -> onTouch(now, clock, entry));
     }
 
     @Override

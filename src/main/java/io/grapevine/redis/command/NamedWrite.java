@@ -21,6 +21,11 @@ final class NamedWrite implements PendingWrite {
     }
 
     @Override
+    public boolean namesCaller() {
+        return true;
+    }
+
+    @Override
     public @Nullable String caller() {
         return caller;
     }

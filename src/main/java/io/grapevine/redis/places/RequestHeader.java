@@ -60,9 +60,9 @@ public record RequestHeader(Kind kind, boolean resp3, boolean isOverHttp, int da
     }
 
     /** @param database negative for all */
-    static byte[] flush(int database, FlushCursor cursor) {
+    static byte[] flush(int database, FlushCursor cursor, @Nullable Caller caller) {
         ByteBuf request = Unpooled.buffer();
-        new RequestHeader(Kind.FLUSH, false, false, database, Scope.NOTHING, null, Map.of()).writeTo(request);
+        new RequestHeader(Kind.FLUSH, false, false, database, Scope.NOTHING, caller, Map.of()).writeTo(request);
         return ByteBufUtil.getBytes(request.writeBytes(cursorBytes(cursor)));
     }
 

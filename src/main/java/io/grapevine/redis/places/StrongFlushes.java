@@ -67,7 +67,8 @@ final class StrongFlushes {
         }
 
         private void flushFrom(FlushCursor cursor) {
-            service.submit(RequestHeader.flush(database, cursor), (outcome, replies) -> loop.loop().execute(() -> {
+            byte[] step = RequestHeader.flush(database, cursor, client.access().caller());
+            service.submit(step, (outcome, replies) -> loop.loop().execute(() -> {
                 service.unapplied().addAllKeys();
                 FlushCursor next = outcome == Outcome.DONE ? RequestHeader.readCursor(Unpooled.wrappedBuffer(replies)) : null;
                 if (next == null || next.after() == 0) {

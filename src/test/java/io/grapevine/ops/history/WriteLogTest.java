@@ -142,6 +142,47 @@ final class WriteLogTest {
         }
     }
 
+    @Test
+    void recordsWhatARemovalOrTouchDoesToKeysThatArriveLater() throws Exception {
+        List<GrapevineNode> nodes = new ArrayList<>();
+        try {
+            for (String name : List.of("one", "two")) {
+                NodeConfig config = NodeConfig.builder(name).gossip("127.0.0.1", 0).http("127.0.0.1", 0)
+                        .maxBytes(1 << 24).secret("of the test").log(directory.resolve(name).toString())
+                        .token("shop", "shop-secret", "read", "write").token("auditor", "auditor-secret", "admin")
+                        .seeds(nodes.stream().map(seed -> seed.gossip().toString()).toList()).build();
+                nodes.add(GrapevineNode.start(VERTX, config).await(30, TimeUnit.SECONDS));
+            }
+            NodeClient one = client(nodes.get(0), "shop-secret");
+            NodeClient two = client(nodes.get(1), "auditor-secret");
+            await().atMost(Patience.TIME).until(() -> one.ready() == 200 && two.ready() == 200);
+            two.call("POST", "/v1/cluster/disconnect", new byte[0]);
+            List.of("removed", "prefix/a", "touched").forEach(key -> one.put(key, "1"));
+            one.call("POST", "/v1/counters/counter?add=1", new byte[0]);
+            long written = nodes.get(0).driver().map().hlc().last();
+            await().atMost(Patience.TIME).until(() -> nodes.get(1).driver()
+                    .<Boolean>call((node, now) -> node.map().hlc().tick(now) > written));
+
+            List.of("removed", "counter", "never").forEach(two::remove);
+            two.call("DELETE", "/v1/entries?prefix=prefix/", new byte[0]);
+            two.call("POST", "/v1/touch/touched?ttl=1h", new byte[0]);
+            two.call("POST", "/v1/cluster/connect", new byte[0]);
+
+            for (String key : List.of("removed", "counter", "prefix/a", "touched")) {
+                await().atMost(Patience.TIME).untilAsserted(() -> {
+                    JsonNode found = history(two, key);
+                    assertThat(texts(found, "op")).as(key).startsWith("put", key.equals("touched") ? "touch" : "remove");
+                    assertThat(texts(found, "by")).as(key).contains("shop", "auditor");
+                });
+            }
+            assertThat(texts(history(two, "never"), "op")).isEmpty();
+        } finally {
+            for (GrapevineNode node : nodes) {
+                close(node);
+            }
+        }
+    }
+
     private static String shopOrigin(GrapevineNode node) {
         return node.driver().map().self().toString();
     }
