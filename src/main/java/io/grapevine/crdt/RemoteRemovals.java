@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.store.block.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RemoteRemovals {
 
-    /** A node that has not heard of a removal after this time is late: twice as long as answers wait for it. */
-    static final long KEPT_NANOS = 2_000_000_000L;
     /** Past it, the oldest removals are forgotten. Each takes about 130 bytes. */
     static final int MAX_REMOVALS = 32_768;
 
@@ -87,7 +86,7 @@ public final class RemoteRemovals {
 
     /** Forgets the old removals. To be called regularly. */
     public void forget(long nanos) {
-        while (!byAge.isEmpty() && (byAge.size() > MAX_REMOVALS || nanos - byAge.element().nanos >= KEPT_NANOS)) {
+        while (!byAge.isEmpty() && (byAge.size() > MAX_REMOVALS || nanos - byAge.element().nanos >= WriteTimeline.RECENT_NANOS)) {
             Removed oldest = byAge.remove();
             if (oldest.later == null) {
                 latestByKey.remove(oldest.keyHash);

@@ -1,14 +1,14 @@
 package io.grapevine.driver;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.replication.OutgoingWrites;
-import io.grapevine.replication.send.ReplyWaits;
 
 /** Whether the peers keep up with this node's writes, as of the last input. Threads read it without the node's lock. */
 public final class WritePressure {
 
     /** The delay while the window is full. It stays full for so long only if writers that cannot wait refill it. */
-    public static final long FULL_WINDOW_NANOS = 2 * ReplyWaits.MAX_HELD_NANOS;
+    public static final long FULL_WINDOW_NANOS = 2 * WriteTimeline.MAX_HELD_NANOS;
 
     private volatile long backlogDelayNanos;
     private volatile boolean isWindowFull;

@@ -4,6 +4,7 @@ import io.grapevine.base.Address;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.LeaseMessage;
@@ -189,7 +190,7 @@ public final class FreshnessLease implements WritePermit {
         if (isSuspended) {
             return roster.reachesMajority();
         }
-        return now.nanos() - grants.answeredNanos() < LeaseGroup.LEASE_NANOS + stretchNanos
+        return now.nanos() - grants.answeredNanos() < WriteTimeline.LEASE_NANOS + stretchNanos
                 && now.nanos() - grants.regionUntilNanos() < 0;
     }
 
@@ -278,11 +279,11 @@ public final class FreshnessLease implements WritePermit {
         if (isPending(now)) {
             long untilNanos =
                     isPermitOverdue ? untilNanos() : Deadlines.earlier(untilNanos(), grants.permitUntilNanos());
-            urgentNanos = Deadlines.earlier(urgentNanos, untilNanos - LeaseGroup.LEASE_NANOS / 2);
+            urgentNanos = Deadlines.earlier(urgentNanos, untilNanos - WriteTimeline.LEASE_NANOS / 2);
         }
         long oldestNanos = replication.replies().oldestNanos();
         if (oldestNanos != Deadlines.NEVER) {
-            urgentNanos = Deadlines.earlier(urgentNanos, oldestNanos + LeaseRequests.OVERDUE_NANOS + stretchNanos);
+            urgentNanos = Deadlines.earlier(urgentNanos, oldestNanos + WriteTimeline.OVERDUE_NANOS + stretchNanos);
         }
         return Deadlines.later(urgentNanos, askedNanos + RETRY_NANOS);
     }

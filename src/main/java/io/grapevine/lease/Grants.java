@@ -3,6 +3,7 @@ package io.grapevine.lease;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.LeaseMessage.Reply;
 import io.grapevine.roster.Seats;
@@ -17,8 +18,6 @@ final class Grants {
 
     /** For how long a reply shows that this region is in contact with its sender. */
     static final long REGION_CONTACT_NANOS = 2_500_000_000L;
-    /** A write skips a peer after 900 ms, so a contact that is at most this old is later than the write's start. */
-    private static final long SKIP_CONTACT_NANOS = 500_000_000L;
     /** The holder gives up this part of each lease, in case its clock is slower than the grantor's. */
     private static final int DRIFT_DIVISOR = 50;
 
@@ -198,7 +197,7 @@ final class Grants {
 
     /** Otherwise the skipped peer may be the one that the other regions reach, and go on without these writes. */
     private boolean hadContactWhenShortened() {
-        return shortenedNanos - (regionUntilNanos - REGION_CONTACT_NANOS) <= SKIP_CONTACT_NANOS;
+        return shortenedNanos - (regionUntilNanos - REGION_CONTACT_NANOS) <= WriteTimeline.SKIP_CONTACT_NANOS;
     }
 
     private boolean isQuorum(Seats seats, Predicate<Grant> side) {

@@ -2,6 +2,7 @@ package io.grapevine.lease;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.MemberRecord;
@@ -19,9 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The members and seats of this node's region, among which the lease holds. */
 final class LeaseGroup {
 
-    static final long LEASE_NANOS = 750_000_000L;
     /** The longest lease, on the slowest links. */
-    static final long MAX_LEASE_NANOS = 2 * LEASE_NANOS;
+    static final long MAX_LEASE_NANOS = WriteTimeline.LEASE_NANOS + WriteTimeline.MAX_STRETCH_NANOS;
     /** The usual times have room for shorter round trips. */
     private static final long MIN_STRETCH_NANOS = 200_000_000L;
 
@@ -128,6 +128,6 @@ final class LeaseGroup {
             long nanos = Math.min(membership.roundTripNanos(peer.origin()), lastReplyNanos.applyAsLong(peer.name()));
             slowest = Math.max(slowest, nanos);
         }
-        return slowest < MIN_STRETCH_NANOS ? 0 : Math.min(slowest, MAX_LEASE_NANOS - LEASE_NANOS);
+        return slowest < MIN_STRETCH_NANOS ? 0 : Math.min(slowest, WriteTimeline.MAX_STRETCH_NANOS);
     }
 }

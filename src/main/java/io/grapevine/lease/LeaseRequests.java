@@ -3,6 +3,7 @@ package io.grapevine.lease;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.protocol.LeaseMessage;
 import io.grapevine.protocol.LeaseMessage.Request;
 import io.grapevine.protocol.MemberRecord;
@@ -18,11 +19,6 @@ import java.util.TreeSet;
 
 /** Numbers this node's requests, and fills in the runs that its writes wait for. */
 final class LeaseRequests {
-
-    /** A write that has waited for this long gives notice. */
-    static final long OVERDUE_NANOS = 100_000_000L;
-    /** The leases of the overdue peers should expire this long before the write skips them. */
-    private static final long MARGIN_NANOS = 30_000_000L;
 
     private final LeaseGroup group;
     private final ReplyWaits replies;
@@ -65,7 +61,8 @@ final class LeaseRequests {
      */
     Request next(Now now, MemberRecord self, long stretchNanos, boolean isFresh, boolean isUrgent) {
         long oldestNanos = replies.oldestNanos();
-        boolean isOverdue = oldestNanos != Deadlines.NEVER && now.nanos() - oldestNanos >= OVERDUE_NANOS + stretchNanos;
+        boolean isOverdue = oldestNanos != Deadlines.NEVER
+                && now.nanos() - oldestNanos >= WriteTimeline.OVERDUE_NANOS + stretchNanos;
         List<Long> current = new ArrayList<>(List.of(LeaseMessage.runOf(self.origin())));
         List<Long> overdue = new ArrayList<>();
         Set<String> currentNames = new TreeSet<>(List.of(self.name()));
@@ -79,7 +76,9 @@ final class LeaseRequests {
         }
         int noticeMillis = Request.NO_NOTICE;
         if (isFresh && (isOverdue || isUrgent) && group.seats().isMajority(currentNames::contains)) {
-            long leftNanos = isOverdue ? replies.skipNanos() - stretchNanos - MARGIN_NANOS - now.nanos() : 0;
+            long leftNanos = isOverdue
+                    ? replies.skipNanos() - stretchNanos - WriteTimeline.NOTICE_MARGIN_NANOS - now.nanos()
+                    : 0;
             noticeMillis = LeaseMessage.toMillis(Math.max(0, leftNanos));
         }
         forgetEnded(now);
@@ -87,7 +86,7 @@ final class LeaseRequests {
                 .limit(Math.max(0, ReplicationSettings.MAX_SYNCHRONOUS_MEMBERS - current.size() - overdue.size()))
                 .map(LeaseMessage::runOf)
                 .toList();
-        int leaseMillis = LeaseMessage.toMillis(LeaseGroup.LEASE_NANOS + stretchNanos);
+        int leaseMillis = LeaseMessage.toMillis(WriteTimeline.LEASE_NANOS + stretchNanos);
         return new Request(nextNumber(now), leaseMillis, noticeMillis, isFresh, current, overdue, ended);
     }
 

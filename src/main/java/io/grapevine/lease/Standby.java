@@ -1,6 +1,7 @@
 package io.grapevine.lease;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberTraits;
 import io.grapevine.roster.RosterView;
@@ -119,7 +120,8 @@ public final class Standby {
             case SERVING -> policy.shouldStepBack(now) ? Phase.DRAINING : phase;
             case DRAINING -> lastedNanos >= drainNanos ? Phase.CLOSING : phase;
             case CLOSING -> lastedNanos >= CLOSE_NANOS ? Phase.EXPIRING : phase;
-            case EXPIRING -> lastedNanos >= LeaseGroup.LEASE_NANOS + 2 * lease.stretchNanos() ? Phase.STANDBY : phase;
+            case EXPIRING ->
+                lastedNanos >= WriteTimeline.LEASE_NANOS + 2 * lease.stretchNanos() ? Phase.STANDBY : phase;
             case STANDBY -> policy.isOver(lastedNanos) ? Phase.RETURNING : phase;
             case RETURNING -> lastedNanos >= MAX_RETURN_NANOS || !awaitsLease(now) ? Phase.SERVING : phase;
         };

@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.Beginning;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.HybridClock;
@@ -20,8 +21,6 @@ import java.util.List;
  */
 final class StaleBeginnings {
 
-    /** Covers the time from the timestamp of a put to its acknowledgement, and until peers hear of this clock. */
-    private static final long MARGIN_NANOS = 3_000_000_000L;
     /** Below the timestamps of all writes, and above those that the encoding of values reserves. */
     private static final long BEFORE_ALL_WRITES = 1L << 32;
 
@@ -50,7 +49,7 @@ final class StaleBeginnings {
     }
 
     void onWakeup(Now now) {
-        if (now.nanos() - newer.nanos >= MARGIN_NANOS && !isStale(now)) {
+        if (now.nanos() - newer.nanos >= WriteTimeline.BACKDATE_MARGIN_NANOS && !isStale(now)) {
             older = newer;
             newer = new Reading(map.hlc().at(now), now.nanos(), map.counts().shed());
         }
@@ -156,7 +155,7 @@ final class StaleBeginnings {
 
     /** One step for each margin puts a value after its predecessors that this node has forgotten. */
     private long earliest(Now now) {
-        long beforeMissed = complete.timestamp + (now.nanos() - complete.nanos) / MARGIN_NANOS;
+        long beforeMissed = complete.timestamp + (now.nanos() - complete.nanos) / WriteTimeline.BACKDATE_MARGIN_NANOS;
         // A shed value may itself be backdated to before all writes.
         long beforeShed = Math.max(BEFORE_ALL_WRITES / 2, map.eviction().lowestShedRank() - 2);
         return Math.min(beforeMissed, beforeShed);

@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.lease.FreshnessLease;
 import io.grapevine.lease.Standby;
 import io.grapevine.membership.Membership;
@@ -67,7 +68,7 @@ public final class StalenessCheck {
     public Staleness forAnswers(Now now) {
         Staleness estimated = estimate.judge(now);
         if (estimated == Staleness.LOADING || !lease.applies(now)) {
-            freshNanos = estimated.isStale() ? freshNanos : now.nanos() - StalenessEstimate.MIN_SILENCE_NANOS;
+            freshNanos = estimated.isStale() ? freshNanos : now.nanos() - WriteTimeline.MIN_SILENCE_NANOS;
             return estimated;
         } else if (!lease.isHeld(now)) {
             boolean isIsolated =

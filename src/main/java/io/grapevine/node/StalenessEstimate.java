@@ -2,6 +2,7 @@ package io.grapevine.node;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -23,8 +24,6 @@ import io.grapevine.roster.RosterView;
  */
 final class StalenessEstimate {
 
-    /** Shorter silences never count, however short the probe interval is: writes wait 1 s for a silent peer. */
-    static final long MIN_SILENCE_NANOS = 1_500_000_000L;
     /** The members are counted again after this time, and at once if they have changed. */
     private static final long RECOUNT_NANOS = 100_000_000L;
 
@@ -61,7 +60,7 @@ final class StalenessEstimate {
         if (Deadlines.isDue(now.nanos(), silentNanos())) {
             resync.require();
         }
-        long earliest = Deadlines.after(now.nanos(), MIN_SILENCE_NANOS);
+        long earliest = Deadlines.after(now.nanos(), WriteTimeline.MIN_SILENCE_NANOS);
         long timeout = membership.nextProbeTimeoutNanos();
         silentNanos = timeout == Deadlines.NEVER ? earliest : Deadlines.later(earliest, timeout);
     }

@@ -1,8 +1,8 @@
 package io.grapevine.replication.eviction;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.Entry;
-import io.grapevine.replication.send.ReplyWaits;
 
 /**
  * The latest writes, which are not evicted, so that a client finds the key that it has just written. It is the admission window of W-TinyLFU without a list:
@@ -11,7 +11,7 @@ import io.grapevine.replication.send.ReplyWaits;
 final class WriteWindow {
 
     /** Longer than an answer waits for peers, so an entry is still in the window when its client gets the answer. */
-    static final long GENERATION_NANOS = 2 * ReplyWaits.MAX_HELD_NANOS;
+    static final long GENERATION_NANOS = 2 * WriteTimeline.MAX_HELD_NANOS;
 
     private long generationBytes;
     /** Entries with a higher timestamp are in the window. */

@@ -1,6 +1,7 @@
 package io.grapevine.replication.receive;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Delta;
@@ -22,8 +23,6 @@ import java.util.List;
 public final class DeferredAcks {
 
     private static final int MAX_COUNT = 64;
-    /** No reply waits much longer. */
-    private static final long KEPT_NANOS = 1_000_000_000L;
 
     private record Deferred(PeerState from, int session, long sequence, List<Item> missing, long sinceNanos) {}
 
@@ -67,7 +66,7 @@ public final class DeferredAcks {
         }
         deferred.removeIf(delta -> {
             long waitedNanos = now.nanos() - delta.sinceNanos;
-            if (waitedNanos >= KEPT_NANOS) {
+            if (waitedNanos >= WriteTimeline.MAX_HELD_NANOS) {
                 return true;
             }
             for (Item item : delta.missing) {

@@ -1,6 +1,7 @@
 package io.grapevine.replication.receive;
 
 import io.grapevine.base.Now;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.Version;
 import io.grapevine.store.block.EscapedKey;
 import io.grapevine.store.order.KeyScan;
@@ -15,8 +16,6 @@ import java.util.List;
  */
 public final class VanishedKeys {
 
-    /** A node that lacks a change after this time is stale: twice as long as replies wait for it. */
-    private static final long KEPT_NANOS = 2_000_000_000L;
     /** Past it, the oldest keys are forgotten. */
     private static final int MAX_BYTES = 2 << 20;
 
@@ -37,7 +36,8 @@ public final class VanishedKeys {
 
     /** A version has got this TTL, or has ended with 0. Notes its key unless clients go on seeing it. */
     public void onChanged(Now now, Version version, long leftNanos) {
-        if ((leftNanos < KEPT_NANOS || version.isEmptied()) && version.kind().isOfClients()) {
+        if ((leftNanos < WriteTimeline.RECENT_NANOS || version.isEmptied())
+                && version.kind().isOfClients()) {
             add(now, version.address());
         }
     }
@@ -49,7 +49,8 @@ public final class VanishedKeys {
     }
 
     void forget(Now now) {
-        while (!byAge.isEmpty() && (bytes > MAX_BYTES || now.nanos() - byAge.element().nanos >= KEPT_NANOS)) {
+        while (!byAge.isEmpty()
+                && (bytes > MAX_BYTES || now.nanos() - byAge.element().nanos >= WriteTimeline.RECENT_NANOS)) {
             bytes -= OVERHEAD_BYTES + byAge.remove().address.length;
         }
     }

@@ -3,6 +3,7 @@ package io.grapevine.replication.send;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.protocol.ByteBudget;
@@ -53,8 +54,6 @@ public final class DeltaQueue {
      * What a relay has to hand on waits no longer than this for an acknowledgement of what was sent before, which comes from afar.
      */
     static final long RELAY_WAIT_NANOS = 20_000_000L;
-    /** A peer that was late has caught up when it acknowledges a change so soon. Longer than the round trip between any two places, and much shorter than answers wait. */
-    static final long CAUGHT_UP_NANOS = 250_000_000L;
 
     private static final int REORDERING = 3;
     /** How many waiting changes are searched for the oldest one; the queue is nearly in the order of age. */
@@ -412,7 +411,7 @@ public final class DeltaQueue {
             window.resetBackoff();
             streamUntilNanos = newest.sentNanos + AckTracker.MAX_STREAM_GAP_NANOS / 2;
             delay.onArrival(now, arrived, newest.changes.get(0).sinceNanos, newest.sentNanos, newest.alone);
-            isInSync |= now.nanos() - newest.changes.get(0).sinceNanos < CAUGHT_UP_NANOS;
+            isInSync |= now.nanos() - newest.changes.get(0).sinceNanos < WriteTimeline.CAUGHT_UP_NANOS;
         }
         if (!lost.isEmpty()) {
             double before = window.size();

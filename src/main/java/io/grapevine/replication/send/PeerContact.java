@@ -2,6 +2,7 @@ package io.grapevine.replication.send;
 
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -36,7 +37,7 @@ public final class PeerContact {
         if (peer == null) {
             return false;
         }
-        boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= ReplyWaits.MAX_HELD_NANOS;
+        boolean isCutOff = isGivenUp(peer) && now.nanos() - peer.heardNanos >= WriteTimeline.MAX_HELD_NANOS;
         return !isCutOff && (peer.answers(now) || !isSuspect);
     }
 

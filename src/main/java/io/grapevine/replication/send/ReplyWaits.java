@@ -3,6 +3,7 @@ package io.grapevine.replication.send;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
+import io.grapevine.base.WriteTimeline;
 import io.grapevine.replication.common.ReplicationCounters;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplyWaits {
 
-    public static final long MAX_HELD_NANOS = 1_000_000_000L;
-    /** The last part of that time is for the permit. */
-    private static final long PERMIT_NANOS = 100_000_000L;
     /** No reply waits longer for a peer whose process has ended. */
     static final long MAX_HELD_BY_ENDED_NANOS = 45_000_000L;
 
@@ -181,7 +179,7 @@ public final class ReplyWaits {
         if (!Deadlines.isDue(now.nanos(), nextCheckNanos)) {
             return;
         }
-        if (now.nanos() - nextCheckNanos > MAX_HELD_NANOS / 2) {
+        if (now.nanos() - nextCheckNanos > WriteTimeline.MAX_HELD_NANOS / 2) {
             // This process was paused, and may have lost or not yet read the acknowledgements.
             waits.forEach(wait -> wait.restart(now.nanos()));
         }
@@ -229,12 +227,12 @@ public final class ReplyWaits {
 
     /** When the oldest reply skips the peers that it waits for. Notice, lease and round trip each stretch that. */
     public long skipNanos() {
-        return oldestNanos() + MAX_HELD_NANOS - PERMIT_NANOS + 2 * permit.stretchNanos();
+        return oldestNanos() + WriteTimeline.SKIP_NANOS + 2 * permit.stretchNanos();
     }
 
     private long giveUpNanos() {
         long sinceNanos = skippedNanos == Deadlines.NEVER ? skipNanos() : Deadlines.later(skipNanos(), skippedNanos);
-        return sinceNanos + PERMIT_NANOS + permit.stretchNanos();
+        return sinceNanos + WriteTimeline.PERMIT_NANOS + permit.stretchNanos();
     }
 
     // ---- steps
