@@ -4,6 +4,8 @@ import io.grapevine.cache.Scan;
 import io.grapevine.cache.eventloop.ScanQueue;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /** Answers requests that a {@link Scan} takes. For one event loop. */
@@ -15,13 +17,18 @@ public final class ScanRequests {
     /** @param what the requests are for, as clients are told when too many wait */
     public ScanRequests(Vertx vertx, String what) {
         this.what = what;
-        this.scans = new ScanQueue((task, delayNanos) -> {
-            if (delayNanos == 0) {
-                vertx.runOnContext(now -> task.run());
-            } else {
-                vertx.setTimer(delayNanos / 1_000_000, timer -> task.run());
-            }
-        });
+        this.scans = new ScanQueue(timer(vertx));
+    }
+
+    /**
+     * Netty schedules the slices, because the timers of Vert.x have only whole milliseconds. A slice without a delay is
+     * scheduled too: an event loop runs the tasks that a task submits for up to a second before it reads its sockets.
+     */
+    static ScanQueue.Timer timer(Vertx vertx) {
+        return (task, delayNanos) -> {
+            ContextInternal context = (ContextInternal) vertx.getOrCreateContext();
+            context.nettyEventLoop().schedule(() -> context.dispatch(task), delayNanos, TimeUnit.NANOSECONDS);
+        };
     }
 
     /** Runs a scan for which nobody waits, as long as no request does. */
