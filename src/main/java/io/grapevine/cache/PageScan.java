@@ -56,10 +56,10 @@ public final class PageScan extends Scan {
         return new KeyPage(List.copyOf(rows), List.copyOf(prefixes), more ? KeyText.of(last) : null);
     }
 
-    /** A list that looks at all entries pauses only if another thread waits for the lock. Otherwise its caller would wait three times as long. */
+    /** Pauses only if another thread waits for the lock. Otherwise the first lists would take three times as long. */
     @Override
     public long pauseNanos() {
-        return first != null && !hasKeptWaiting() ? 0 : PAUSE_NANOS;
+        return hasKeptWaiting() ? PAUSE_NANOS : 0;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -162,16 +163,41 @@ public final class KeyIndex<E extends StoredEntry> {
 
     /** Does the same for about so many entries from a hash on, for the writing thread, which is about to visit them in this order. */
     public void lookAhead(long hash, int maxEntries) {
-        int[] found = new int[Math.min(maxEntries, MAX_LOOKS_AHEAD)];
-        int buckets = (int) shape;
-        // That of most buckets. Some have twice as many hashes.
-        long step = Long.MIN_VALUE >>> Integer.numberOfTrailingZeros(Integer.highestOneBit(buckets));
+        long bucketCount = (long) Math.min(maxEntries, MAX_LOOKS_AHEAD) * buckets() / Math.max(count(), buckets() / 2);
+        long[] hashes = new long[(int) bucketCount];
         long position = hash;
-        for (int i = 0; i < found.length; i++) {
-            found[i] = head(bucketOf(position, buckets));
-            position += step;
+        for (int i = 0; i < hashes.length; i++) {
+            hashes[i] = position;
+            position = endOfBucket(position);
         }
-        lookedAhead += read(found);
+        lookAtBuckets(hashes);
+    }
+
+    /**
+     * Loads the entries in the buckets of these hashes into the processor's cache, for the writing thread. It follows
+     * all lists together, one link at a time, so that their cache misses overlap.
+     */
+    public void lookAtBuckets(long[] hashes) {
+        int[] found = new int[hashes.length];
+        int buckets = (int) shape;
+        int count = 0;
+        for (long hash : hashes) {
+            found[count] = head(bucketOf(hash, buckets));
+            count += found[count] == NONE ? 0 : 1;
+        }
+        long read = 0;
+        while (count > 0) {
+            for (int i = 0; i < count; i++) {
+                read += slots.look(found[i]);
+            }
+            int left = 0;
+            for (int i = 0; i < count; i++) {
+                found[left] = slots.next(found[i]);
+                left += found[left] == NONE ? 0 : 1;
+            }
+            count = left;
+        }
+        lookedAhead += read;
     }
 
     /** Loads these slots into the processor's cache, and the beginnings of those behind them. Returns a number that depends on what was read. Thread-safe. */
@@ -278,17 +304,13 @@ public final class KeyIndex<E extends StoredEntry> {
 
     /** The first entry with at least this hash, unsigned; null if there is none. */
     public @Nullable E firstAtOrAfter(long hash) {
-        long position = hash;
-        while (true) {
-            int at = ceiling(position);
-            if (at != NONE) {
-                return slots.read(at);
-            }
-            position = endOfBucket(position);
-            if (position == 0) {
-                return null;
-            }
-        }
+        return slots.readOrNull(firstSlotAtOrAfter(hash));
+    }
+
+    /** The hash of {@link #firstAtOrAfter}. Copies no entry. */
+    public OptionalLong firstHashAtOrAfter(long hash) {
+        int at = firstSlotAtOrAfter(hash);
+        return at == NONE ? OptionalLong.empty() : OptionalLong.of(slots.keyHash(at));
     }
 
     /** The first entry whose hash is at least this one and has the same upper half; null if there is none. The others are those behind it ({@link #nextWithHalf}). */
@@ -327,6 +349,20 @@ public final class KeyIndex<E extends StoredEntry> {
     }
 
     // ---- helpers
+
+    private int firstSlotAtOrAfter(long hash) {
+        long position = hash;
+        while (true) {
+            int at = ceiling(position);
+            if (at != NONE) {
+                return at;
+            }
+            position = endOfBucket(position);
+            if (position == 0) {
+                return NONE;
+            }
+        }
+    }
 
     /** The first slot in the bucket of a hash that has this hash or a higher one. */
     private int ceiling(long hash) {

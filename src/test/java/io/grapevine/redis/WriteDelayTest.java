@@ -194,7 +194,7 @@ final class WriteDelayTest {
     @Test
     void removalsWaitBetweenSlicesAndReadsDoNot() {
         assertThat(keys.scans().removeAll(0, new byte[0]).pauseNanos()).isEqualTo(keys.writeDelayNanos());
-        assertThat(keys.scans().list(new KeyQuery(new byte[0], new byte[0], 2_000)).pauseNanos()).isEqualTo(Scan.PAUSE_NANOS);
+        assertThat(keys.scans().list(new KeyQuery(new byte[0], new byte[0], 2_000)).pauseNanos()).isZero();
     }
 
     @Test

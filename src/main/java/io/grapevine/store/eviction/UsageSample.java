@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -72,10 +73,10 @@ public final class UsageSample<E extends StoredEntry> {
 
     /** Goes on in the order of the hashes, which has nothing to do with how entries are used. Returns false at the end. */
     private boolean lookOnce() {
-        E entry = shown.firstAtOrAfter(next);
-        if (entry != null && (!isWrapped || Long.compareUnsigned(entry.keyHash(), first) < 0)) {
-            shown.visit(entry.keyHash(), this::add);
-            next = entry.keyHash() + 1;
+        OptionalLong hash = shown.firstHashAtOrAfter(next);
+        if (hash.isPresent() && (!isWrapped || Long.compareUnsigned(hash.getAsLong(), first) < 0)) {
+            shown.visit(hash.getAsLong(), this::add);
+            next = hash.getAsLong() + 1;
             if (next != 0) {
                 return true;
             }

@@ -134,6 +134,7 @@ final class KeyOrder {
 
     /** Sorts a range. Returns false if some of its keys share their halves with others, so that it cannot be sorted. */
     private boolean sort(HashHalves keys) {
+        prefetch(keys);
         List<StoredEntry> entries = new ArrayList<>(keys.count());
         for (int i = 0; i < keys.count(); i++) {
             StoredEntry only = only(keys.get(i));
@@ -242,6 +243,7 @@ final class KeyOrder {
     }
 
     private void split(Place place) {
+        prefetch(place.keys());
         int[] halves = place.keys().toArray();
         List<StoredEntry> entries = new ArrayList<>(halves.length);
         List<StoredEntry> more = new ArrayList<>();
@@ -318,6 +320,15 @@ final class KeyOrder {
     }
 
     // ---- entries
+
+    /** The entries of a range lie anywhere in memory. Read one by one, each would cost two cache misses in a row. */
+    private void prefetch(HashHalves keys) {
+        long[] hashes = new long[keys.count()];
+        for (int i = 0; i < hashes.length; i++) {
+            hashes[i] = HashHalves.lowest(keys.get(i));
+        }
+        shared.lookAtBuckets(hashes);
+    }
 
     /** The only entry with an upper half of a hash; null if there are several. */
     private @Nullable StoredEntry only(int half) {

@@ -1,6 +1,7 @@
 package io.grapevine.store.order;
 
 import io.grapevine.store.StoredEntry;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -81,10 +82,10 @@ public final class KeyScan<E extends StoredEntry> {
         long from = position;
         while (!done && (position & BELOW_CURSOR) != 0) {
             long end = position | BELOW_CURSOR;
-            E first = shown.firstAtOrAfter(position);
-            if (first == null) {
+            OptionalLong first = shown.firstHashAtOrAfter(position);
+            if (first.isEmpty()) {
                 done = true;
-            } else if (Long.compareUnsigned(first.keyHash(), end) > 0) {
+            } else if (Long.compareUnsigned(first.getAsLong(), end) > 0) {
                 moveTo(end + 1);
             } else {
                 visitFirst(visitor);
@@ -111,12 +112,12 @@ public final class KeyScan<E extends StoredEntry> {
 
     /** Visits the entries with the next hash that any entry has. Returns how many it looked at. */
     private int visitFirst(Consumer<E> visitor) {
-        E first = shown.firstAtOrAfter(position);
-        if (first == null) {
+        OptionalLong first = shown.firstHashAtOrAfter(position);
+        if (first.isEmpty()) {
             done = true;
             return 0;
         }
-        long hash = first.keyHash();
+        long hash = first.getAsLong();
         int looked = shown.visit(hash, visitor);
         moveTo(hash + 1);
         return looked;

@@ -2,6 +2,7 @@ package io.grapevine.store.order;
 
 import io.grapevine.store.KeyIndex;
 import io.grapevine.store.StoredEntry;
+import java.util.OptionalLong;
 
 /**
  * A secondary index of the keys that clients know, which exists only while it is in use. For the writing thread.
@@ -63,15 +64,11 @@ public abstract class LazyIndex {
             shared.lookAhead(position, maxEntries);
         }
         for (int left = maxEntries; !complete && left > 0; left--) {
-            StoredEntry first = shared.firstAtOrAfter(position);
-            StoredEntry other = local.count() == 0 ? null : local.firstAtOrAfter(position);
-            if (first == null || other != null && Long.compareUnsigned(other.keyHash(), first.keyHash()) < 0) {
-                first = other;
-            }
-            if (first == null) {
+            OptionalLong first = Listing.firstHashAtOrAfter(shared, local, position);
+            if (first.isEmpty()) {
                 complete = true;
             } else {
-                int half = HashHalves.of(first);
+                int half = HashHalves.of(first.getAsLong());
                 loadAll(shared, half);
                 loadAll(local, half);
                 position = HashHalves.lowest(half + 1);

@@ -3,6 +3,7 @@ package io.grapevine.store.order;
 import io.grapevine.store.KeyIndex;
 import io.grapevine.store.StoredEntry;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +40,18 @@ public abstract class Listing<E extends StoredEntry> {
         return prefix;
     }
 
-    /** The lowest hash of an entry, shown or not, from this one on; null if there is none. */
-    public @Nullable E firstAtOrAfter(long hash) {
-        return lower(shared.firstAtOrAfter(hash), local.count() == 0 ? null : local.firstAtOrAfter(hash));
+    /** The lowest hash of an entry, shown or not, from this one on. */
+    public OptionalLong firstHashAtOrAfter(long hash) {
+        return firstHashAtOrAfter(shared, local, hash);
+    }
+
+    static OptionalLong firstHashAtOrAfter(KeyIndex<?> shared, KeyIndex<?> local, long hash) {
+        OptionalLong one = shared.firstHashAtOrAfter(hash);
+        OptionalLong other = local.count() == 0 ? OptionalLong.empty() : local.firstHashAtOrAfter(hash);
+        if (one.isEmpty() || other.isEmpty()) {
+            return one.isEmpty() ? other : one;
+        }
+        return Long.compareUnsigned(one.getAsLong(), other.getAsLong()) <= 0 ? one : other;
     }
 
     private @Nullable E lower(@Nullable E one, @Nullable E other) {
