@@ -46,6 +46,7 @@ final class NodeChecks implements LocalNode {
     private final Reloader reloader;
     private final Cluster cluster;
     private final SnapshotCounters disk;
+    private final CrashCheck crash;
     private final Deployment deployment;
     private final ByteKeyCache keys;
     private final NodeDriver driver;
@@ -66,6 +67,7 @@ final class NodeChecks implements LocalNode {
         this.reloader = reloader;
         this.cluster = cluster;
         this.disk = disk;
+        this.crash = new CrashCheck(core.driver(), disk);
         this.deployment = core.deployment();
         this.keys = core.keys();
         this.driver = core.driver();
@@ -81,6 +83,7 @@ final class NodeChecks implements LocalNode {
         stalenessTimer = vertx.setPeriodic(1_000, second -> {
             log.onSecond(cluster.reportedStaleness());
             log.onOutage(this::outage);
+            crash.lookForSurvivor();
         });
         PrefixWarnings.of(config).forEach(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "literal-prefix", warning)));
         StartupWarnings.unusedEvictionPolicy(config).ifPresent(warning -> driver.report(new NodeEvent(NodeEvent.Level.WARN, "unused-policy", warning)));
@@ -160,6 +163,7 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.SNAPSHOTS_FAIL, "The last snapshot could not be written.",
                     "Free space in disk.directory, or repair the disk. The event snapshot-failed in the log has the reason."));
         }
+        crash.finding().ifPresent(findings::add);
         if (disk.isOverdue()) {
             findings.add(finding(Check.SNAPSHOT_OVERDUE, "A snapshot is overdue, because the disk does not answer.",
                     "Repair the volume of disk.directory. Until then, do not stop all nodes at once."));

@@ -407,6 +407,7 @@ final class EntryMerge {
         if (version.leftNanos() == 0) {
             // Replicas that kept it again would pass it back and forth for ever.
             records.onExpiredTouch(version.dot(), version.touch());
+            origins.changes().onTtlChanged(version.dot());
             return Merge.KNOWN;
         }
         long lastTouch = records.touch(version.dot());

@@ -302,6 +302,7 @@ final class EntryStore implements EntrySlots.Owner {
     void moveDeadline(Now now, Entry entry, long deadlineNanos) {
         wheel.cancel(entry);
         counts.prolong(entry, deadlineNanos);
+        origins.changes().onTtlChanged(entry.dot());
         if (entry.expires()) {
             wheel.schedule(now.nanos(), entry);
         }

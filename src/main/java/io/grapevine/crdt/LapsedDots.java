@@ -63,6 +63,7 @@ public final class LapsedDots {
     public void adoptTouch(Dot dot, long touch) {
         if (origins.state(dot) == OrMap.State.UNKNOWN) {
             records.onExpiredTouch(dot, touch);
+            origins.changes().onTtlChanged(dot);
         }
     }
 

@@ -455,6 +455,10 @@ public final class OrMap implements KeyFactory {
         return scans;
     }
 
+    public ChangeTracker changes() {
+        return origins.changes();
+    }
+
     public MapObservers observers() {
         return entries.observers();
     }

@@ -28,6 +28,7 @@ final class OriginStates {
     private final SingleWriterCounter digest = new SingleWriterCounter();
     private final SingleWriterCounter seenCount = new SingleWriterCounter();
     private final LapsedDots lapsed = new LapsedDots(this);
+    private final ChangeTracker changes = new ChangeTracker();
 
     OriginStates(KeyedHash hash, EntrySlots<Entry> slots) {
         this.hash = hash;
@@ -37,6 +38,10 @@ final class OriginStates {
 
     LapsedDots lapsed() {
         return lapsed;
+    }
+
+    ChangeTracker changes() {
+        return changes;
     }
 
     long digest() {
@@ -87,6 +92,7 @@ final class OriginStates {
     /** Marks numbers as seen: unknown ones become dead. */
     OriginState markSeen(Origin origin, long first, long last) {
         lapsed.onSeen(origin, first, last);
+        changes.onSeen(origin, first, last);
         OriginState originState = originStateOf(origin);
         long before = originState.digest();
         seenCount.add(originState.markSeen(first, last));
@@ -100,6 +106,9 @@ final class OriginStates {
         OriginState originState = originStateOf(origin);
         long before = originState.digest();
         long news = originState.markSeen(numbers);
+        if (news > 0) {
+            numbers.forEachRange((first, last) -> changes.onSeen(origin, first, last));
+        }
         seenCount.add(news);
         digest.add(originState.digest() - before);
         return news;
@@ -120,6 +129,7 @@ final class OriginStates {
         OriginState originState = entry.originState();
         long before = originState.digest();
         originState.markLive(entry);
+        changes.onLive(entry);
         digest.add(originState.digest() - before);
     }
 
@@ -128,16 +138,19 @@ final class OriginStates {
         OriginState originState = entry.originState();
         long before = originState.digest();
         originState.markDead(entry);
+        changes.onDead(entry);
         digest.add(originState.digest() - before);
     }
 
     /** Makes a live number unknown. */
     void markUnknown(Entry entry) {
+        changes.onTtlChanged(entry.dot());
         markUnknown(entry.originState(), originState -> originState.markUnknown(entry));
     }
 
     /** Makes a dead dot unknown. */
     void markUnknown(Dot dot) {
+        changes.interrupt();
         markUnknown(originStateOf(dot.origin()), originState -> originState.markUnseen(dot.number()));
     }
 

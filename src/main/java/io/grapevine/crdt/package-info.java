@@ -36,6 +36,7 @@
  * expiry()      MapExpiry       ends entries by their TTL
  * eviction()    MapEviction     counts reads, and frees memory
  * scans()       MapScans        listings, and the whole state for streams and snapshots
+ * changes()     ChangeTracker   which dots have changed, for the increments on disk
  * counts()      MapCounts       totals and counters
  * observers()   MapObservers    who hears of entries that come and go
  * prefetch()    Prefetch        warms the processor's cache before a batch

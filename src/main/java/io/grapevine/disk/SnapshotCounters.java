@@ -15,6 +15,7 @@ public final class SnapshotCounters {
     private volatile long tookNanos;
     private volatile boolean any;
     private volatile long currentNanos;
+    private volatile long crashSavedMillis;
 
     /** Files that were written completely. */
     public long written() {
@@ -52,11 +53,20 @@ public final class SnapshotCounters {
     }
 
     /**
-     * How old the state on the disk is: the time since the newest file was begun, or since the map was last found
-     * unchanged. 0 without a file.
+     * How old the state on the disk is: the time since the newest snapshot or increment was begun, or since the map was
+     * last found unchanged. 0 without a file.
      */
     public double ageSeconds() {
         return any ? (System.nanoTime() - currentNanos) / 1e9 : 0;
+    }
+
+    /** Up to when the previous run had saved the merged keys, in Unix time, if it has crashed; otherwise 0. */
+    public long crashSavedMillis() {
+        return crashSavedMillis;
+    }
+
+    void onCrashFound(long savedMillis) {
+        crashSavedMillis = savedMillis;
     }
 
     /** Whether there is a complete file on the disk, as far as this run knows. */
@@ -71,8 +81,9 @@ public final class SnapshotCounters {
         onCurrent(begunNanos);
     }
 
+    /** Increments may have saved a later state while a snapshot was being written. */
     void onCurrent(long nanos) {
-        currentNanos = nanos;
+        currentNanos = any && currentNanos - nanos > 0 ? currentNanos : nanos;
         any = true;
     }
 }

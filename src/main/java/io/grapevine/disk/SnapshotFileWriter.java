@@ -70,10 +70,12 @@ public final class SnapshotFileWriter implements Closeable {
         append(body);
     }
 
-    /** Writes the last block, and waits until everything is on the disk. */
-    public void finish(long entries, long clock) throws IOException {
-        write(new SnapshotBlock.End(entries, clock, (int) whole.getValue()));
+    /** Writes the last block, and waits until everything is on the disk. Returns the checksum in that block. */
+    public int finish(long entries, long clock) throws IOException {
+        int checksum = (int) whole.getValue();
+        write(new SnapshotBlock.End(entries, clock, checksum));
         sync(true);
+        return checksum;
     }
 
     public long bytes() {

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's snapshot files in a directory. {@code <name>.<generation>.snapshot} are the snapshots; the highest
- * generation is the newest. {@code <name>.snapshot.tmp} is being written. {@code <name>.snapshot.lock} is empty, and
+ * generation is the newest. {@code <name>.<generation>.changes} continues a snapshot, and is removed with it.
+ * {@code <name>.snapshot.tmp} is being written. {@code <name>.snapshot.lock} is empty, and
  * locked by the process that uses the files. Other files in the directory are not touched.
  *
  * <p>There are never more than {@link #MOST} snapshots and the one that is being written, whatever fails. Not
@@ -32,10 +33,11 @@ public final class SnapshotFiles {
     /** The most files: those that are kept, the {@link #spared} one, and one that could not be removed. */
     static final int MOST = KEPT + 2;
 
+    private static final String SNAPSHOT_SUFFIX = ".snapshot";
+    private static final String CHANGES_SUFFIX = ".changes";
     private static final String OWN_SUFFIX = ".snapshot.own";
 
     private final Path directory;
-    private final Pattern pattern;
     private final Path unfinished;
     private final String name;
     private final Set<Path> skipped = new HashSet<>();
@@ -54,7 +56,6 @@ public final class SnapshotFiles {
     public SnapshotFiles(Path directory, String name) {
         this.directory = directory;
         this.name = name;
-        this.pattern = Pattern.compile(Pattern.quote(name) + "\\.([1-9][0-9]{0,17})\\.snapshot");
         this.unfinished = directory.resolve(name + ".snapshot.tmp");
     }
 
@@ -113,6 +114,23 @@ public final class SnapshotFiles {
             files.add(generation.file);
         }
         return files;
+    }
+
+    /** The file with the changes since a snapshot, which may not exist. */
+    static Path changesOf(Path snapshot) {
+        String file = String.valueOf(snapshot.getFileName());
+        return snapshot.resolveSibling(file.substring(0, file.lastIndexOf('.')) + CHANGES_SUFFIX);
+    }
+
+    /** The files with the changes of all snapshots. */
+    public List<Path> changeFiles() throws IOException {
+        return generations(CHANGES_SUFFIX).stream().map(Generation::file).toList();
+    }
+
+    /** The name that {@link #publish} will give to the finished file. */
+    Path next() throws IOException {
+        List<Generation> before = generations();
+        return withSuffix("." + (before.isEmpty() ? 1 : before.get(0).number + 1) + SNAPSHOT_SUFFIX);
     }
 
     /**
@@ -197,9 +215,7 @@ public final class SnapshotFiles {
      * @return why the file's name may not be on the disk yet; null if it is
      */
     @Nullable IOException publish() throws IOException {
-        List<Generation> before = generations();
-        long next = before.isEmpty() ? 1 : before.get(0).number + 1;
-        Path file = directory.resolve(name + "." + next + ".snapshot");
+        Path file = next();
         beforePublish.accept(unfinished);
         Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE);
         published = file;
@@ -239,6 +255,16 @@ public final class SnapshotFiles {
         if (trouble != null) {
             throw trouble;
         }
+        removeOrphanedChanges();
+    }
+
+    /** Changes are useless without their snapshot. A release that does not know them leaves them behind. */
+    private void removeOrphanedChanges() throws IOException {
+        for (Generation changes : generations(CHANGES_SUFFIX)) {
+            if (Files.notExists(withSuffix("." + changes.number + SNAPSHOT_SUFFIX))) {
+                Files.deleteIfExists(changes.file);
+            }
+        }
     }
 
     void discard() throws IOException {
@@ -246,6 +272,11 @@ public final class SnapshotFiles {
     }
 
     private List<Generation> generations() throws IOException {
+        return generations(SNAPSHOT_SUFFIX);
+    }
+
+    private List<Generation> generations(String suffix) throws IOException {
+        Pattern pattern = Pattern.compile(Pattern.quote(name) + "\\.([1-9][0-9]{0,17})" + Pattern.quote(suffix));
         List<Generation> found = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {

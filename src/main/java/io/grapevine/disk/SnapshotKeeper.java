@@ -5,7 +5,10 @@ import io.grapevine.base.SnapshotStatus;
 import io.grapevine.base.Watchdog;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.increments.IncrementWriter;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,12 +17,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a new snapshot if any key has changed, and removes old ones. After a failure it tries again the next time, and
- * reports only the first one. One thread writes, and blocks; any thread may ask for the status.
+ * Decides when a snapshot is written, and removes old ones. With a fixed interval, it writes one if any key has
+ * changed. Otherwise a {@link ChangeAppender} saves the changes, and a snapshot is written when those have grown, or
+ * cannot be appended. After a failure it tries again the next time, and reports only the first one. One thread writes,
+ * and blocks; any thread may ask for the status.
  *
  * <p>Snapshots give way to the Raft log. First the previous snapshot goes, and then the strong keys are left out, which the log has too.
  */
 final class SnapshotKeeper {
+
+    /** Larger changes take the room of the previous snapshot while a new one is written, so that three still fit. */
+    private static final long MAX_KEPT_CHANGE_BYTES = 4 * ChangeAppender.MIN_GROWN_BYTES;
 
     private final NodeDriver driver;
     private final SnapshotSection section;
@@ -27,10 +35,14 @@ final class SnapshotKeeper {
     private final SnapshotCounters counters;
     private final SnapshotFiles generations;
     private final SnapshotWriter writer;
+    private final ChangeAppender appender;
+    /** When the last attempt to write a snapshot has ended, by the node's clock. */
+    private long attemptedNanos;
+    /** Whether changes have no file to go to, and no snapshot has tried to give them one yet. */
+    private boolean needsChangeFile = true;
+    private boolean isStopping;
     /** That of the last snapshot of this run. */
     private long writtenDigest;
-    /** When that snapshot was finished, by the node's clock. */
-    private long writtenNanos;
     /** Other threads read these three. */
     private volatile SavePoint saved = SavePoint.NONE;
     private volatile boolean failing;
@@ -50,16 +62,56 @@ final class SnapshotKeeper {
         this.counters = counters;
         this.generations = generations;
         writer = new SnapshotWriter(driver, section, settings.cluster());
+        appender = new ChangeAppender(driver, section, settings, counters);
+        attemptedNanos = driver.nanos();
     }
 
-    /** As {@link #write}, for the timer. Changes that the Raft log has saved wait for the longest interval. */
+    /** Loads the newest valid snapshot, as {@link SnapshotLoader#load}, and goes on with its changes. */
+    boolean load(BooleanSupplier givenUp) throws IOException {
+        SnapshotLoader loader = new SnapshotLoader(driver, section, settings.cluster(), counters);
+        loader.setAppends(settings.followsSize());
+        boolean isLoaded = loader.load(generations, givenUp);
+        appender.switchTo(loader.changeFile());
+        needsChangeFile = !appender.isOpen();
+        attemptedNanos = driver.nanos();
+        return isLoaded;
+    }
+
+    /** Appends the changes, and writes a snapshot if one is due. For the timer of {@link #tickMillis}. */
     void writeIfDue(BooleanSupplier givenUp) {
-        boolean isEarly = settings.followsSize()
-                && driver.now().nanos() - writtenNanos < TimeUnit.MILLISECONDS.toNanos(settings.intervalMillis());
-        boolean lacksOnlyStrongKeys = areMergedKeysSaved() && section.version() != saved.strongVersion();
-        if (!(isEarly && lacksOnlyStrongKeys && section.isInLog())) {
+        if (!settings.followsSize()) {
+            write(givenUp);
+            return;
+        }
+        append(() -> appender.append(false, givenUp));
+        boolean hasPaused = driver.nanos() - attemptedNanos >= TimeUnit.MILLISECONDS.toNanos(pauseMillis());
+        if ((needsChangeFile || appender.hasGrown()) && (hasPaused || !failing)) {
+            isRequested = true;
+            write(givenUp);
+            isRequested = false;
+        } else if (hasPaused && !areChangesSavedElsewhere()) {
             write(givenUp);
         }
+        if (failing) {
+            appender.onSnapshotFailed();
+        }
+    }
+
+    private void append(Runnable appending) {
+        boolean wasOpen = appender.isOpen();
+        appending.run();
+        needsChangeFile |= wasOpen && !appender.isOpen();
+    }
+
+    /** Each run writes one snapshot, which makes a restored backup its own, and tells the large values. */
+    private boolean areChangesSavedElsewhere() {
+        return appender.isOpen() && !failing && generations.hasPublished()
+                && (section.version() == saved.strongVersion() || section.isInLog()) && !shouldResize(measureRoom());
+    }
+
+    /** How long to wait before the next call of {@link #writeIfDue}. For any thread. */
+    long tickMillis() {
+        return settings.followsSize() ? Math.max(1, appender.millisUntilDue()) : pauseMillis();
     }
 
     private boolean areMergedKeysSaved() {
@@ -93,8 +145,14 @@ final class SnapshotKeeper {
         return counters.written() > writtenBefore ? null : failure.get();
     }
 
-    /** Writes the snapshot of a node that stops. A failure is always reported, with the changes that are not on the disk. */
+    /**
+     * Appends the last changes of a node that stops, and then writes a snapshot, which earlier releases can read too. A
+     * failure is always reported, with the changes that are not on the disk.
+     */
     void writeLast(BooleanSupplier givenUp) {
+        appender.append(true, givenUp);
+        appender.close();
+        isStopping = true;
         write(givenUp, why -> report(NodeEvent.Level.ALARM, "snapshot-failed",
                         "no snapshot could be written to " + settings.directory() + " before the stop (" + why + "): " + unsavedChanges()),
                 () -> report(NodeEvent.Level.WARN, "snapshot-given-up",
@@ -103,8 +161,9 @@ final class SnapshotKeeper {
 
     private void write(BooleanSupplier givenUp, Consumer<String> onFailure, Runnable onHalfLoaded) {
         try {
-            if (!givenUp.getAsBoolean()) {
-                writeWhatChanged(givenUp, onHalfLoaded);
+            boolean isDone = false;
+            while (!isDone && !givenUp.getAsBoolean()) {
+                isDone = writeWhatChanged(givenUp, onHalfLoaded);
             }
         } catch (IOException | RuntimeException | Error e) {
             // Whatever it is, nobody would hear of it otherwise: no memory, or a class that is gone because the jar was replaced.
@@ -114,11 +173,12 @@ final class SnapshotKeeper {
                 failing = true;
             }
         } finally {
+            attemptedNanos = driver.nanos();
             writingSinceNanos = null;
         }
     }
 
-    /** How long to wait before the next snapshot. A disk that has failed gets the longest interval. For any thread. */
+    /** The least time between two snapshots that the clock causes. A disk that has failed gets the longest interval. For any thread. */
     long pauseMillis() {
         if (failing) {
             return settings.intervalMillis();
@@ -193,6 +253,10 @@ final class SnapshotKeeper {
 
     /** Says which changes the disk lacks, for the log of a node that stops. */
     String unsavedChanges() {
+        SavePoint appended = appender.saved();
+        if (appended != null) {
+            return unappendedChanges(appended);
+        }
         SavePoint point = saved;
         return driver.call((node, now) -> {
             long count = changesSince(point);
@@ -208,15 +272,35 @@ final class SnapshotKeeper {
         });
     }
 
-    private void writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
+    private String unappendedChanges(SavePoint point) {
+        long count = changesSince(point);
+        String lost = count == 0
+                ? "all changes of merged keys were appended to the previous snapshot, so nothing is lost"
+                : "the changes up to " + Instant.ofEpochMilli(point.wallMillis()) + " were appended to the previous"
+                        + " snapshot. Later ones are lost unless another member has them. Writes and removals since"
+                        + " then: " + count;
+        return lost + ". A release that reads only snapshots would miss the appended changes";
+    }
+
+    /** Returns false if the snapshot has to begin again, which happens at most once. */
+    private boolean writeWhatChanged(BooleanSupplier givenUp, Runnable onHalfLoaded) throws IOException {
         long begunNanos = System.nanoTime();
         boolean isCurrent = areMergedKeysSaved() && section.version() == saved.strongVersion();
         if (isCurrent && !isRequested && !shouldResize(measureRoom())) {
             counters.onCurrent(begunNanos);
-            return;
+            return true;
         }
         writingSinceNanos = begunNanos;
         generations.makeRoom();
+        if (changeBytes() > MAX_KEPT_CHANGE_BYTES) {
+            removePrevious();
+        }
+        writer.setBetweenSlices(() -> append(() -> appender.appendIfDue(givenUp)));
+        boolean wasAppending = appender.isOpen();
+        IncrementWriter increments = settings.followsSize() && !isStopping
+                ? driver.call((node, now) -> new IncrementWriter(driver::call, node))
+                : null;
+        ChangeFile changes = null;
         SavePoint point = driver.call((node, now) -> SavePoint.of(node.map(), section.version(), now.wallMillis()));
         IOException syncFailure;
         try {
@@ -225,18 +309,29 @@ final class SnapshotKeeper {
                 if (!givenUp.getAsBoolean()) {
                     onHalfLoaded.run();
                 }
-                return;
+                return true;
             }
             if (written.hasStrongKeys()) {
                 generations.markOwnStrongKeys();
             }
+            ChangeFile begun = increments == null ? null : beginChanges(increments, written, givenUp);
+            if (begun == null && wasAppending) {
+                // The previous snapshot and its changes have a later state than this one alone.
+                append(appender::close);
+                return false;
+            }
             syncFailure = generations.publish();
+            changes = begun;
+            appender.switchTo(changes);
+            needsChangeFile = false;
             writtenDigest = written.digest();
-            writtenNanos = driver.now().nanos();
             saved = point;
             onPublished(written);
             counters.onWritten(begunNanos, written.bytes());
         } finally {
+            if (increments != null && changes == null) {
+                driver.run((node, now) -> increments.close());
+            }
             discard();
         }
         if (failing) {
@@ -248,6 +343,27 @@ final class SnapshotKeeper {
             report(NodeEvent.Level.WARN, "snapshot-unsynced", "the directory " + settings.directory() + " cannot be synced ("
                     + Reason.of(syncFailure) + "): a power cut may lose the newest snapshots. Use a file system that supports this, such as ext4 or xfs");
         }
+        return true;
+    }
+
+    /**
+     * Gives a finished snapshot the changes that were made while it was written, before it replaces the previous one.
+     * Returns null if that fails.
+     */
+    private @Nullable ChangeFile beginChanges(
+            IncrementWriter increments, SnapshotWriter.Totals written, BooleanSupplier givenUp) throws IOException {
+        increments.setSaved(written.largeValues());
+        ChangeFile changes = new ChangeFile(
+                driver, increments, generations.next(), written.bytes(), written.begunNanos(), written.checksum());
+        return appender.tryBegin(changes, givenUp) ? changes : null;
+    }
+
+    private long changeBytes() throws IOException {
+        long bytes = 0;
+        for (Path file : generations.changeFiles()) {
+            bytes += Files.size(file);
+        }
+        return bytes;
     }
 
     private boolean shouldResize(SnapshotRoom room) {

@@ -198,6 +198,25 @@ public final class SnapshotReader implements Closeable {
         return body == null ? null : decode(body);
     }
 
+    /** Goes on to the next increment, after the last block of one. Returns false at the end of the file. */
+    boolean nextPart() throws IOException, InvalidSnapshotException {
+        if (left == 0) {
+            return false;
+        }
+        whole.reset();
+        readPreamble();
+        return true;
+    }
+
+    /** The value that the last block has to name, if it is an {@link End}. */
+    int checksumBeforeLastBlock() {
+        return wholeBefore;
+    }
+
+    long remainingBytes() {
+        return left;
+    }
+
     private static SnapshotBlock decode(byte[] body) throws InvalidSnapshotException {
         try {
             return SnapshotCodec.decode(body);

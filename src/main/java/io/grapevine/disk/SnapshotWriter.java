@@ -13,6 +13,7 @@ import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
+import io.grapevine.node.increments.SavedValues;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock.Dead;
 import io.grapevine.protocol.SnapshotBlock.Entries;
@@ -45,6 +46,7 @@ final class SnapshotWriter {
     private final NodeDriver driver;
     private final SnapshotSection section;
     private final String cluster;
+    private Runnable betweenSlices = () -> {};
 
     SnapshotWriter(NodeDriver driver, SnapshotSection section, String cluster) {
         this.driver = driver;
@@ -52,13 +54,21 @@ final class SnapshotWriter {
         this.cluster = cluster;
     }
 
+    /** Sets other work that must not wait for the end of a file. It runs without the lock. */
+    void setBetweenSlices(Runnable work) {
+        betweenSlices = work;
+    }
+
     /**
      * Describes a written file.
      *
      * @param digest the {@link #digestOf} the node when writing began
      * @param lacksStrongKeys whether there are strong keys, and the file leaves them out
+     * @param begunNanos the moment to which the remaining ttls refer
+     * @param checksum that of the last block
      */
-    record Totals(long bytes, long entries, long digest, boolean hasStrongKeys, boolean lacksStrongKeys) {}
+    record Totals(long bytes, long entries, long digest, boolean hasStrongKeys, boolean lacksStrongKeys,
+            long begunNanos, int checksum, SavedValues largeValues) {}
 
     private interface Destination {
         SnapshotFileWriter open() throws IOException;
@@ -116,6 +126,7 @@ final class SnapshotWriter {
         try (SnapshotFileWriter out = destination.open()) {
             out.write(beginning.head);
             long count = 0;
+            SavedValues largeValues = new SavedValues();
             while (!everything.isDone()) {
                 List<Entry> slice = slice(everything);
                 if (givenUp.getAsBoolean()) {
@@ -124,6 +135,7 @@ final class SnapshotWriter {
                 List<VersionedEntry> versions = new ArrayList<>(slice.size());
                 for (Entry entry : slice) {
                     versions.add(entry.versionWithoutTouch(beginning.now));
+                    largeValues.add(entry);
                 }
                 if (!versions.isEmpty()) {
                     out.write(new Entries(versions));
@@ -144,12 +156,16 @@ final class SnapshotWriter {
             if (mark == Mark.COMPLETE) {
                 out.write(Touches.COMPLETE_MARK);
             }
-            boolean isComplete = omitsStrongKeys ? !strongScan.isAborted() : strongScan.write(out, givenUp);
+            boolean isComplete = omitsStrongKeys ? !strongScan.isAborted() : strongScan.write(out, () -> {
+                betweenSlices.run();
+                return givenUp.getAsBoolean();
+            });
             if (!isComplete || givenUp.getAsBoolean()) {
                 return null;
             }
-            out.finish(count, clock);
-            return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank() && !omitsStrongKeys, !strongScan.isBlank() && omitsStrongKeys);
+            int checksum = out.finish(count, clock);
+            return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank() && !omitsStrongKeys,
+                    !strongScan.isBlank() && omitsStrongKeys, beginning.now.nanos(), checksum, largeValues);
         }
     }
 
@@ -165,6 +181,7 @@ final class SnapshotWriter {
     }
 
     private List<Entry> slice(FullStateScan everything) {
+        betweenSlices.run();
         return driver.call((node, now) -> everything.next(SLICE_BYTES));
     }
 
@@ -172,6 +189,7 @@ final class SnapshotWriter {
         DotScan scan = driver.call((node, now) -> node.map().scans().byDot());
         boolean more = true;
         while (more) {
+            betweenSlices.run();
             List<TouchedEntry> touched = new ArrayList<>();
             more = driver.call((node, now) -> scan.next(ENTRIES_PER_SLICE, entry -> {
                 if (withCreations && entry.creation() != 0) {
@@ -197,6 +215,7 @@ final class SnapshotWriter {
     private void writeRemovals(SnapshotFileWriter out) throws IOException {
         Slice slice = readRemovals(driver.call((node, now) -> node.retainedRemovals().start()));
         for (; slice != null; slice = readRemovals(slice.next())) {
+            betweenSlices.run();
             List<TouchedEntry> records = new ArrayList<>();
             for (int i = 0; i < slice.records().limit(); i += 2) {
                 records.add(TouchedEntry.ofRemoval(slice.records().get(i), slice.records().get(i + 1)));
@@ -222,6 +241,7 @@ final class SnapshotWriter {
     private void writeDeadDots(SnapshotFileWriter out, DeadDotScan deaths) throws IOException {
         boolean more = true;
         while (more) {
+            betweenSlices.run();
             List<Dots> dead = new ArrayList<>();
             more = driver.call((node, now) ->
                     deaths.next(RUNS_PER_SLICE, (origin, numbers) -> dead.add(new Dots(origin, numbers))));

@@ -24,8 +24,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages a node's snapshots. The newest one is loaded at the start, one is written in the background every interval,
- * and a last one when the node ends. A thread of its own does the work. Errors never stop the node.
+ * Manages a node's snapshots. The newest one is loaded at the start, changes and snapshots are written in the
+ * background, and a last one when the node ends. A thread of its own does the work. Errors never stop the node.
  *
  * <p>Thread-safe.
  */
@@ -126,8 +126,7 @@ public final class Snapshots {
 
     private void loadNow() {
         try {
-            SnapshotLoader loader = new SnapshotLoader(driver, section, settings.cluster(), counters);
-            if (!loader.load(generations, step(() -> ending && (isOver() || !hasOwnWrites())))) {
+            if (!keeper.load(step(() -> ending && (isOver() || !hasOwnWrites())))) {
                 report(NodeEvent.Level.INFO, "snapshot-not-loaded", "the node was stopped before it had read its snapshot in "
                         + settings.directory() + "; the files stay as they are");
                 return;
@@ -160,9 +159,9 @@ public final class Snapshots {
         return System.nanoTime() - untilNanos > 0;
     }
 
-    /** Starts to write a snapshot every interval, if something has changed. */
+    /** Starts to save the changes in the background. */
     public void begin() {
-        repeat(keeper::pauseMillis, () -> keeper.writeIfDue(step(() -> ending)));
+        repeat(keeper::tickMillis, () -> keeper.writeIfDue(step(() -> ending)));
         repeat(() -> GIVE_WAY_MILLIS, () -> keeper.giveWay(step(() -> ending)));
         vertx.setPeriodic(Watchdog.TICK_MILLIS, timer -> {
             if (ending) {
@@ -183,7 +182,10 @@ public final class Snapshots {
                 });
     }
 
-    /** Stops the snapshot that is being written, writes a last one within the given time, and ends. */
+    /**
+     * Stops the snapshot that is being written, appends the last changes, writes a last snapshot within the given
+     * time, and ends.
+     */
     public Future<Void> end(long withinMillis) {
         untilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(withinMillis);
         steppedNanos = System.nanoTime();

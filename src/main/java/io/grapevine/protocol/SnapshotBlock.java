@@ -4,6 +4,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Dots;
+import io.grapevine.store.block.LargeDifference;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -40,6 +41,9 @@ import java.util.List;
  *   reader without strong keys stops at such a block, and logs {@code snapshot-skipped}. It has all merged entries by then.
  *   <li>A reader checks every checksum and the order of the blocks before it uses anything.
  * </ul>
+ *
+ * <p>An increment begins with an {@link Increment} instead of a head, and may have {@link Edit}, {@link Ttls} and
+ * {@link Unknown} blocks too. {@code IncrementCodec} has their bytes.
  */
 public sealed interface SnapshotBlock {
 
@@ -135,6 +139,40 @@ public sealed interface SnapshotBlock {
 
         /** The only version that is read and written. */
         public static final int VERSION = 1;
+    }
+
+    /**
+     * The first block of an increment.
+     *
+     * @param follows the {@link End#checksum} of the previous increment, or of the snapshot
+     * @param wallMillis the writer's wall clock, at least 0, when the increment was begun
+     * @param elapsedNanos the time from the snapshot's head to that moment, by the monotonic clock. The remaining ttls
+     *     in the increment refer to it
+     * @param endsRun whether the node wrote it while it stopped
+     */
+    record Increment(int follows, long wallMillis, long elapsedNanos, boolean endsRun) implements SnapshotBlock {}
+
+    /** An entry as its difference from the base, an entry in the snapshot or earlier in its increments. */
+    record Edit(Dot dot, long timestamp, long touch, long leftNanos, Dot base, LargeDifference difference)
+            implements SnapshotBlock {}
+
+    /** The ttls of entries that were written before, which replace the earlier ones. */
+    record Ttls(List<EntryTtl> entries) implements SnapshotBlock {
+
+        public Ttls {
+            entries = List.copyOf(entries);
+        }
+    }
+
+    /** The fields are those of {@link VersionedEntry}. */
+    record EntryTtl(Dot dot, long touch, long creation, long leftNanos) {}
+
+    /** Dots that the writer does not know, because it has shed their entries or these have lapsed. */
+    record Unknown(List<Dots> dots) implements SnapshotBlock {
+
+        public Unknown {
+            dots = List.copyOf(dots);
+        }
     }
 
     /**

@@ -87,6 +87,8 @@ public final class SnapshotCodec {
             out.count(end.entries());
             out.clock(end.clock());
             out.fixed32(end.checksum());
+        } else {
+            IncrementCodec.write(out, block);
         }
     }
 
@@ -118,7 +120,7 @@ public final class SnapshotCodec {
             case TOUCHES -> touches(in);
             case STRONG -> new Strong(in.u8(), in.count(), in.u8() != 0, ByteBuffer.wrap(in.bytes(in.remaining())));
             case END -> new End(in.count(), in.clock(), in.fixed32());
-            default -> throw in.malformed("a block of an unknown kind " + kind);
+            default -> IncrementCodec.read(in, kind);
         };
     }
 }

@@ -118,6 +118,11 @@ public final class RetainedRemovals {
         return new Cursor(0, version);
     }
 
+    /** The position of a reader that has all present records. */
+    public Cursor end() {
+        return new Cursor(shardCount, version);
+    }
+
     /** Whether a reader has all records of this version. */
     public boolean hasRead(Cursor cursor, long ofVersion) {
         return isEmpty() || cursor.shard == shardCount && cursor.version >= ofVersion;

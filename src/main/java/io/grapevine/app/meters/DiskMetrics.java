@@ -10,8 +10,8 @@ public final class DiskMetrics {
 
     public static void bind(NodeMetrics metrics, SnapshotCounters disk) {
         metrics.gauge("grapevine.snapshot.age.seconds",
-                "Age of the last snapshot. If all nodes crash, later writes are lost."
-                + " If it exceeds disk.interval plus the time to write one, snapshots are failing.",
+                "Age of the merged keys on the disk. If all nodes crash, later writes are lost."
+                + " It stays below 2 s, or below a disk.interval that is set plus the time to write a snapshot.",
                 disk, SnapshotCounters::ageSeconds);
         metrics.gauge("grapevine.snapshot.overdue", "1 while no snapshot can be written, because the disk hangs.",
                 disk, counters -> counters.isOverdue() ? 1 : 0);
@@ -19,7 +19,7 @@ public final class DiskMetrics {
         metrics.gauge("grapevine.snapshot.write.seconds", "How long the last snapshot took to write. If this is close to disk.interval, raise the interval.",
                 disk,
                 SnapshotCounters::writeSeconds);
-        metrics.counter("grapevine.snapshots.written", "Snapshots written completely. Grows only while entries change.", disk, SnapshotCounters::written);
+        metrics.counter("grapevine.snapshots.written", "Snapshots written completely. Grows only while entries change. Appended changes do not count.", disk, SnapshotCounters::written);
         metrics.counter("grapevine.snapshots.failed", "Snapshots that could not be written.", disk, SnapshotCounters::failed);
         metrics.counter("grapevine.snapshots.skipped", "Files ignored at the start, because they were damaged or from another cluster.",
                 disk, SnapshotCounters::skipped);

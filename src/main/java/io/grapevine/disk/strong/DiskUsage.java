@@ -17,7 +17,7 @@ import java.util.List;
  * What a node's snapshots and its Raft log take of their disk, and what is free.
  *
  * @param currentLogBytes the files of the log that a start would load
- * @param snapshotBytes all complete snapshots
+ * @param snapshotBytes all complete snapshots, and their changes
  * @param newestBytes the newest of them
  * @param unfinishedBytes the snapshot that is being written
  */
@@ -31,7 +31,7 @@ record DiskUsage(long freeBytes, long logBytes, long currentLogBytes, long snaps
         List<String> names = Directories.list(log);
         long logBytes = sizeOf(names.stream().filter(LogDisk::isReusable).map(log::resolve).toList());
         long currentLogBytes = sizeOf(LogFileHeader.currentFiles(names).stream().map(log::resolve).toList());
-        long snapshotBytes = sizeOf(snapshots);
+        long snapshotBytes = sizeOf(snapshots) + sizeOf(files.changeFiles());
         long newestBytes = sizeOf(snapshots.stream().limit(1).toList());
         long unfinishedBytes = sizeOf(List.of(files.unfinished()));
         return new DiskUsage(freeBytes(Files.getFileStore(directory)), logBytes, currentLogBytes, snapshotBytes, newestBytes, unfinishedBytes);

@@ -108,6 +108,9 @@ public final class StrongEntries implements StrongDelegate {
      * @param closed those prefixes, and others that take no merged writes because they are about to be strong
      */
     public void setPrefixes(KeyPrefixes inForce, KeyPrefixes closed) {
+        if (!active.hasSameTexts(inForce)) {
+            map.changes().interrupt();
+        }
         active = inForce;
         reserved = closed;
         KeyIndex<Entry> overlay = store.localKeys();

@@ -84,6 +84,10 @@ public final class KeyPrefixes {
         return beginnings.length == 0;
     }
 
+    public boolean hasSameTexts(KeyPrefixes other) {
+        return texts.equals(other.texts);
+    }
+
     public int count() {
         return beginnings.length;
     }
