@@ -109,7 +109,8 @@ final class ChangeFile {
             if (outcome != Outcome.COMPLETE) {
                 return outcome;
             }
-            checksum = out.finish(writer.entryCount(), driver.call((node, now) -> node.map().hlc().last()));
+            out.finish(writer.entryCount(), driver.call((node, now) -> node.map().hlc().last()));
+            checksum = out.endChecksum();
             bytes += out.bytes();
             surchargeBytes += surchargeBytes(out.bytes(), surcharge[0]);
         }

@@ -27,6 +27,7 @@ public final class SnapshotFileWriter implements Closeable {
     private SnapshotRoom.Limit limit = SnapshotRoom.Limit.NONE;
     private long bytes;
     private long syncedBytes;
+    private int endChecksum;
 
     /**
      * @throws IOException also if the file exists already
@@ -70,12 +71,16 @@ public final class SnapshotFileWriter implements Closeable {
         append(body);
     }
 
-    /** Writes the last block, and waits until everything is on the disk. Returns the checksum in that block. */
-    public int finish(long entries, long clock) throws IOException {
-        int checksum = (int) whole.getValue();
-        write(new SnapshotBlock.End(entries, clock, checksum));
+    /** Writes the last block, and waits until everything is on the disk. */
+    public void finish(long entries, long clock) throws IOException {
+        endChecksum = (int) whole.getValue();
+        write(new SnapshotBlock.End(entries, clock, endChecksum));
         sync(true);
-        return checksum;
+    }
+
+    /** The checksum that {@link #finish} has written. */
+    int endChecksum() {
+        return endChecksum;
     }
 
     public long bytes() {

@@ -163,9 +163,9 @@ final class SnapshotWriter {
             if (!isComplete || givenUp.getAsBoolean()) {
                 return null;
             }
-            int checksum = out.finish(count, clock);
+            out.finish(count, clock);
             return new Totals(out.bytes(), count, beginning.digest, !strongScan.isBlank() && !omitsStrongKeys,
-                    !strongScan.isBlank() && omitsStrongKeys, beginning.now.nanos(), checksum, largeValues);
+                    !strongScan.isBlank() && omitsStrongKeys, beginning.now.nanos(), out.endChecksum(), largeValues);
         }
     }
 

@@ -153,8 +153,8 @@ final class StrongSnapshotTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, 3", "false, 70"})
-    void changesThatTheLogHasWaitForTheLongestInterval(boolean hasLog, long expectedCount) throws IOException {
+    @CsvSource({"true, 1", "false, 70"})
+    void changesThatTheLogHasCauseNoSnapshot(boolean hasLog, long expectedCount) throws IOException {
         SnapshotSettings settings = new SnapshotSettings(directory, "node", "sim", 30_000, true, true);
         machine.generations.prepare();
         SnapshotKeeper keeper =

@@ -14,6 +14,8 @@ final class Nemesis {
     private static final long LEAVING_NANOS = 500_000_000L;
     /** If every stream broke, the cluster could never settle. So crashes during streams are limited. */
     private static final int MAX_STREAM_CRASHES = 10;
+    /** The other hosts of a large cluster save their map only when they crash. */
+    private static final int MAX_SAVING_HOSTS = 16;
     private static final long WRONG_MILLIS = 60_000;
 
     private final SimulatedHosts cluster;
@@ -82,10 +84,21 @@ final class Nemesis {
         cluster.events.in(1 + random.nextLong(2 * mean + 1), () -> {
             if (!stopped) {
                 faultCount++;
+                saveChanges();
                 injectFault(random.nextDouble() * faults.perMinute());
                 next();
             }
         });
+    }
+
+    /** Lets some hosts save their changes, so that a crash finds a snapshot with increments on the disk. */
+    private void saveChanges() {
+        int count = faults.diskShare() > 0 ? Math.min(MAX_SAVING_HOSTS, cluster.hosts.size()) : 0;
+        for (Host host : cluster.hosts.subList(0, count)) {
+            if (host.run != null) {
+                host.run.diskWriter.save(host.at(cluster.nanos()));
+            }
+        }
     }
 
     private void nextRareFault() {

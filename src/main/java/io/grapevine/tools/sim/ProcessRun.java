@@ -15,6 +15,7 @@ final class ProcessRun {
     final long startedNanos;
     /** The process's ends of its connections, by the stream numbers of its node. */
     final SortedMap<Long, Connections.End> streams = new TreeMap<>();
+    final DiskWriter diskWriter = new DiskWriter(this);
 
     boolean up = true;
     boolean leaving;

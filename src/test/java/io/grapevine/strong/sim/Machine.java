@@ -25,6 +25,8 @@ final class Machine {
     boolean isPreviousRelease;
     /** Whether the node has a {@code disk.directory}. */
     boolean hasDisk;
+    /** Whether it saves its changes every second. Otherwise it writes only the snapshots that the run asks for. */
+    boolean appendsChanges;
     /** False if only its snapshots outlast a process, as if the directory of the log were deleted at each start. */
     boolean keepsLog = true;
     /** Whether its {@code disk.sync} is {@code everysec}. */
@@ -85,6 +87,7 @@ final class Machine {
         isPoweredOn = false;
         NodeProcess process = process();
         if (process != null) {
+            process.beginUnsyncedSave();
             process.kill();
         }
         disk.onPowerCut();

@@ -12,6 +12,7 @@ import io.grapevine.strong.sim.MergedStep.Kind;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -304,10 +305,21 @@ final class MergedClients {
     /** As {@link MergedKnowledge#onCrash}. */
     void onCrash(NodeProcess node, List<NodeProcess> survivors) {
         if (knowledge.onCrash(node, survivors)) {
-            // Its token could get 503 for good, as documented.
-            sessionToken = "";
-            sessionSteps.clear();
+            endSession();
         }
+    }
+
+    /** Only the steps that the disks have are sure to survive. */
+    void onCrashOfAll(List<NodeProcess> nodes, Collection<BitSet> saved) {
+        if (knowledge.onCrash(nodes, saved)) {
+            endSession();
+        }
+    }
+
+    /** The token of a session with a lost write could get 503 for good, as documented. */
+    private void endSession() {
+        sessionToken = "";
+        sessionSteps.clear();
     }
 
     /** As {@link MergedModel#allowExtraLife}. */

@@ -2,6 +2,7 @@ package io.grapevine.strong.sim;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,8 +58,13 @@ final class MergedKnowledge {
 
     /** The steps that none of the survivors surely knows may be lost in a crash. Returns whether there are any. */
     boolean onCrash(NodeProcess node, List<NodeProcess> survivors) {
-        BitSet lost = ofAny(List.of(node));
-        lost.andNot(ofAny(survivors));
+        return onCrash(List.of(node), List.of(ofAny(survivors)));
+    }
+
+    /** As the other method, for the steps that survive in each of several places, such as disks. */
+    boolean onCrash(List<NodeProcess> crashed, Collection<BitSet> surviving) {
+        BitSet lost = ofAny(crashed);
+        surviving.forEach(lost::andNot);
         lost.stream().forEach(number -> step(number).isCertain = false);
         return !lost.isEmpty();
     }

@@ -10,7 +10,9 @@ import io.grapevine.strong.sim.Network.Protocol;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -45,11 +47,15 @@ final class MergedOperator {
     /** While a member is absent, the peers of a node have the records of its removals after this time. */
     private static final long RECORDS_SENT_NANOS = 500 * MILLI;
 
+    /** A node syncs its changes every second, by its own clock. */
+    private static final long MAX_UNSAVED_NANOS = 1_010 * MILLI;
+
     /** The faults that a run concentrates on. */
     private enum Focus {
         NONE,
         ONE_WRONG_CLOCK,
-        RESTART_DURING_CUT
+        RESTART_DURING_CUT,
+        POWER_CUTS
     }
 
     private final Run run;
@@ -58,6 +64,7 @@ final class MergedOperator {
     private final boolean movesClocks;
     private final boolean movesOneClockAtATime;
     private final boolean restartsDuringCuts;
+    private final boolean cutsPower;
     private final MergedKnowledge knowledge = new MergedKnowledge();
     private final MergedClients clients;
     /** Null in runs without strong keys. */
@@ -72,14 +79,16 @@ final class MergedOperator {
         this.cluster = run.cluster;
         movesOneClockAtATime = focus == Focus.ONE_WRONG_CLOCK;
         restartsDuringCuts = focus == Focus.RESTART_DURING_CUT;
+        cutsPower = focus == Focus.POWER_CUTS;
         movesClocks = movesOneClockAtATime || simulator.chance(0.25);
         // The deadlines of hash fields need a majority of right clocks.
         clients = new MergedClients(simulator, knowledge, !movesClocks, !movesClocks || movesOneClockAtATime);
         members = new ArrayList<>(cluster.voters());
         spare = cluster.machines.get(members.size());
-        boolean haveDisks = simulator.chance(0.5);
+        boolean haveDisks = simulator.chance(0.5) || cutsPower;
         for (Machine machine : cluster.machines) {
             machine.hasDisk = haveDisks;
+            machine.appendsChanges = true;
             machine.prefixes = List.of();
             machine.clock.setWallOffsetMillis(simulator.random.nextLong(-MAX_SKEW_MILLIS, MAX_SKEW_MILLIS));
         }
@@ -101,6 +110,11 @@ final class MergedOperator {
     /** As {@link #run}, but each fault cuts off a node that has clients, and the others restart meanwhile. */
     static void runWithRestartsDuringCuts(Simulator simulator) {
         run(simulator, Focus.RESTART_DURING_CUT);
+    }
+
+    /** As {@link #run}, but the nodes have disks, and all of them crash at once in most rounds. */
+    static void runWithPowerCuts(Simulator simulator) {
+        run(simulator, Focus.POWER_CUTS);
     }
 
     private static void run(Simulator simulator, Focus focus) {
@@ -140,6 +154,8 @@ final class MergedOperator {
         int dice = simulator.random.nextInt(100);
         if (restartsDuringCuts) {
             cut(away);
+        } else if (cutsPower && simulator.chance(0.7)) {
+            crashAll();
         } else if (prefixes != null && dice < 70) {
             changePrefixes(prefixes);
         } else if (movesClocks && dice < 45) {
@@ -221,6 +237,33 @@ final class MergedOperator {
         }
     }
 
+    /**
+     * All nodes crash while clients write, and start again. Each has to show all that it knew when it last synced its
+     * disk, which was at most a second before.
+     */
+    private void crashAll() {
+        List<NodeProcess> crashed = running();
+        Map<NodeProcess, BitSet> saved = new HashMap<>();
+        crashed.forEach(node -> node.setOnSaved(() -> saved.put(node, knowledge.ofAny(List.of(node)))));
+        write(crashed, simulator.duration(MAX_UNSAVED_NANOS, 20 * SECOND), 40);
+        crashed.stream().filter(node -> simulator.chance(0.2)).forEach(NodeProcess::writeSnapshot);
+        write(crashed, simulator.duration(MILLI, 2 * SECOND), simulator.random.nextInt(20));
+        for (NodeProcess node : crashed) {
+            if (simulator.nanos() - node.savedNanos() > MAX_UNSAVED_NANOS) {
+                throw new Violation("unsaved changes", node + " has not synced its disk for more than a second");
+            }
+            knowledge.onRecordsLost(node);
+            run.faults.crash(node);
+        }
+        clients.onCrashOfAll(crashed, saved.values());
+        simulator.run(simulator.duration(MILLI, LONGEST_FAULT_NANOS));
+        for (NodeProcess node : crashed) {
+            node.machine().start();
+            checkWhenReady(processOf(node.machine()), Objects.requireNonNull(saved.get(node)));
+            simulator.run(simulator.duration(MILLI, SECOND));
+        }
+    }
+
     private void pause(Machine away) {
         NodeProcess node = processOf(away);
         run.faults.pause(node, simulator.duration(2 * SECOND, LONGEST_FAULT_NANOS));
@@ -297,7 +340,11 @@ final class MergedOperator {
             } else {
                 knowledge.onRecordsLost(node);
             }
-            run.faults.kill(node);
+            if (cutsPower) {
+                run.faults.crash(node);
+            } else {
+                run.faults.kill(node);
+            }
             clients.onCrash(node, running());
         }
     }

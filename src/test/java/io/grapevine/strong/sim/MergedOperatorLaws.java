@@ -40,6 +40,13 @@ final class MergedOperatorLaws {
         }
     }
 
+    @Test
+    void aCrashOfAllNodesLosesNothingThatOneHasSynced() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 3; seed++) {
+            holds(seed, MergedOperator::runWithPowerCuts);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "36, a touch renewed an expired counter that was backdated to the same beginning",

@@ -9,6 +9,7 @@ import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.admin.Cluster;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.VersionedEntry;
+import io.grapevine.disk.BlockingChanges;
 import io.grapevine.disk.BlockingSnapshots;
 import io.grapevine.disk.strong.AbandonedStates;
 import io.grapevine.driver.NodeClock;
@@ -44,6 +45,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /** One run of a node's process. It assembles, starts and stops the shipped parts in the order of {@code GrapevineNode}. */
 final class NodeProcess {
@@ -73,6 +75,10 @@ final class NodeProcess {
     private final Cluster admin;
     private final Standby standby;
     private final SocketlessPort redis;
+    /** Null unless the machine appends its changes, and until the process has loaded them. */
+    private @Nullable BlockingChanges changes;
+    private Runnable onSaved = () -> {};
+    private long savedNanos;
     private boolean isAlive = true;
     private boolean isStopping;
     private boolean isLate;
@@ -132,14 +138,48 @@ final class NodeProcess {
                     node.restoreRoster(now, machine.roster, this::saveRoster);
                     node.restoreAddressBook(machine.addressBook, this::saveAddressBook);
                 });
-                snapshots().load();
+                load();
             }
             if (machine.hasDisk && machine.keepsLog) {
                 openLog();
             }
             strong.attach(links);
             gossip.start();
+            saveChanges();
         });
+    }
+
+    private void load() {
+        if (machine.appendsChanges) {
+            changes = new BlockingChanges(driver, strong, CLUSTER_NAME, cluster.directory());
+            changes.load();
+        } else {
+            snapshots().load();
+        }
+    }
+
+    private void saveChanges() {
+        if (changes != null) {
+            mainThread.executeAfter(changes.tick() * MILLI, this::saveChanges);
+            savedNanos = simulator.nanos();
+            onSaved.run();
+        }
+    }
+
+    /** Sets who hears each time that the node has synced its changes. */
+    void setOnSaved(Runnable listener) {
+        onSaved = listener;
+    }
+
+    long savedNanos() {
+        return savedNanos;
+    }
+
+    /** The power is about to fail, perhaps in the middle of an append. */
+    void beginUnsyncedSave() {
+        if (changes != null && !isPaused()) {
+            changes.tickWithoutSync(simulator.random);
+        }
     }
 
     private void saveRoster(Roster roster) {
@@ -188,7 +228,12 @@ final class NodeProcess {
         driver.run(Node::leave);
         mainThread.executeAfter(LEAVE_NANOS, () -> {
             strong.close();
-            writeSnapshot();
+            if (changes == null) {
+                writeSnapshot();
+            } else {
+                changes.stop();
+                changes = null;
+            }
             strong.closeLog().thenRun(() -> mainThread.execute(() -> {
                 driver.endLoop();
                 simulator.trace.event(name, () -> "has stopped");
@@ -234,7 +279,9 @@ final class NodeProcess {
 
     /** Writes a snapshot if the machine has a disk. */
     void writeSnapshot() {
-        if (machine.hasDisk) {
+        if (changes != null) {
+            changes.writeSnapshot();
+        } else if (machine.hasDisk) {
             snapshots().write();
         }
     }
