@@ -98,16 +98,20 @@ final class ChangeAppender {
                 var unused = givenUp.getAsBoolean();
                 betweenSlices.run();
             });
-            if (outcome == Outcome.OUTRUN) {
+            if (outcome == Outcome.COMPLETE) {
+                return true;
+            } else if (outcome == Outcome.OUTRUN) {
                 warn("the keys change faster than the disk takes them");
             }
-            return outcome == Outcome.COMPLETE;
         } catch (IOException | RuntimeException | Error e) {
-            if (!givenUp.getAsBoolean()) {
-                warn(Reason.of(e));
+            if (givenUp.getAsBoolean()) {
+                // The node has ended, and another process may own the file by now.
+                return false;
             }
-            return false;
+            warn(Reason.of(e));
         }
+        to.discardTail();
+        return false;
     }
 
     /** Keeps the changes from filling the disk while no snapshot replaces them. */

@@ -140,6 +140,15 @@ final class ChangeFile {
         }
     }
 
+    /** Frees the room of an increment that has failed, which a full disk needs for the next snapshot. */
+    void discardTail() {
+        try (FileChannel channel = FileChannel.open(SnapshotFiles.changesOf(snapshot), StandardOpenOption.WRITE)) {
+            channel.truncate(bytes);
+        } catch (IOException e) {
+            // A start skips it.
+        }
+    }
+
     /** Whether the snapshot and this file are still there. People, or whatever tidies up, may have removed them. */
     boolean exists() {
         return Files.exists(snapshot) && (bytes == 0 || Files.exists(SnapshotFiles.changesOf(snapshot)));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grapevine.driver.NodeClock;
 import io.grapevine.ops.admin.Check;
+import io.grapevine.testkit.NodeClient;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Relay;
 import io.grapevine.testkit.Slow;
@@ -51,6 +52,32 @@ final class DoctorTest {
             assertThat(cluster.run(1, "doctor")).startsWith("8 ").contains("no-answer (node-3): ");
             expect(cluster, "member-down (node-3): ", "grapevine forget node-3", "voter-short: One more failure stops strong keys: node-3 is missing.",
                     "Checked 2 nodes, and found 2 problems.");
+        }
+    }
+
+    @Test
+    void saysUpToWhenTheKeysWereSavedOnlyIfAllNodesHaveCrashed(@TempDir Path directory) {
+        try (OperatedCluster cluster = new OperatedCluster(directory, 2, config -> config.disk()
+                .put("directory", directory.resolve("disks").toString())).startAll()) {
+            save(cluster, "first");
+            cluster.crash(2);
+            assertThat(cluster.startAll().run(1, "doctor")).doesNotContain("all-crashed");
+
+            save(cluster, "second");
+            cluster.crash(1);
+            cluster.crash(2);
+            expect(cluster.startAll(), "all-crashed (node-1", "It had saved the merged keys up to 20");
+            assertThat(cluster.http(2).get("key")).isEqualTo("second");
+        }
+    }
+
+    private static void save(OperatedCluster cluster, String value) {
+        cluster.http(1).put("key", value);
+        long writtenNanos = System.nanoTime();
+        for (int node = 1; node <= 2; node++) {
+            NodeClient client = cluster.http(node);
+            soon().until(() -> client.metric("grapevine_snapshots_written_total") > 0
+                    && (System.nanoTime() - writtenNanos) / 1e9 > client.metric("grapevine_snapshot_age_seconds"));
         }
     }
 

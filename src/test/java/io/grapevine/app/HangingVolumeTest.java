@@ -4,6 +4,7 @@ import static io.grapevine.testkit.Patience.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.grapevine.driver.NodeClock;
 import io.grapevine.testkit.Shell;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
@@ -49,6 +50,9 @@ final class HangingVolumeTest {
                         .as("the volume is frozen")
                         .isEqualTo('\n');
                 assertThat(cluster.http(1).put("key", "value")).isEqualTo(201);
+                for (int i = 0; i < 1_000; i++) {
+                    assertThat(cluster.http(1).put("key-" + i, "value")).isEqualTo(201);
+                }
                 soon().until(() -> events.containsAll(List.of("snapshot-overdue", "log-failed")));
                 assertThat(cluster.run(1, "doctor")).contains("snapshot-overdue (node-1): ", "log-fails (node-1): ");
                 assertThat(cluster.http(1).metrics(GAUGES)).containsExactly(1, 1);
@@ -62,6 +66,13 @@ final class HangingVolumeTest {
                     .containsOnlyOnce("snapshot-overdue", "snapshot-again", "log-failed", "log-again"));
             assertThat(cluster.run(1, "doctor")).doesNotContain("snapshot-overdue", "log-fails");
             assertThat(cluster.http(1).metrics(GAUGES)).containsExactly(0, 0);
+
+            long thawedNanos = System.nanoTime();
+            soon().until(() ->
+                    (System.nanoTime() - thawedNanos) / 1e9 > cluster.http(1).metric("grapevine_snapshot_age_seconds"));
+            cluster.crash(1);
+            cluster.start(1, NodeClock.ofSystem());
+            soon().until(() -> cluster.http(1).metric("grapevine_snapshots_loaded_entries_total") == 1_001);
         } finally {
             Shell.run("umount", "--lazy", volume.toString());
         }

@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
     HttpCommand.class, WebCommand.class, LoopsCommand.class, LatencyCommand.class, MemoryCommand.class, JoinCommand.class, HealCommand.class, ReplicateCommand.class,
     PausesCommand.class, GrowthCommand.class, AtomicCommand.class, RedisCommand.class, CollectionsCommand.class, BlobsCommand.class,
     ListsCommand.class, RegionsCommand.class, StartCommand.class, StrongCommand.class, StrongMemoryCommand.class, StrongJoinCommand.class,
+    DiskCommand.class,
     StrongRestartCommand.class, SlowDiskCommand.class, BullMqCommand.class, DurableCommand.class, HitsCommand.class, BuildsCommand.class,
     HttpPeersCommand.class, BatchCommand.class, TlsCommand.class, LargePutsCommand.class, RoundTripsCommand.class,
     OverloadCommand.class, SlowMemberCommand.class, FullCacheCommand.class

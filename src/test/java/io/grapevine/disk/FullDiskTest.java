@@ -71,6 +71,28 @@ final class FullDiskTest {
     }
 
     @Test
+    void changesThatFillTheDiskLoseNoEarlierOnesAndGoOnWhenThereIsRoom() throws IOException {
+        Machine machine = new Machine(directory, 3);
+        AppendingNode node = new AppendingNode(machine);
+        node.tick();
+        machine.put("first", "1");
+        node.tick();
+        machine.put("large", LARGER_THAN_THE_DISK);
+        node.tick();
+        assertThat(new AppendingNode(new Machine(directory, 4)).machine.shown()).containsOnlyKeys("first");
+
+        machine.remove("large");
+        machine.pass(30 * Machine.SECOND);
+        node.tick();
+        machine.put("last", "1");
+        node.tick();
+        assertThat(machine.reported())
+                .containsExactly("WARN changes-failed", "ALARM snapshot-failed", "INFO snapshot-again");
+        node.start();
+        assertThat(machine.shown()).containsOnlyKeys("first", "last");
+    }
+
+    @Test
     void readOnlyDiskIsNamedAtTheStart() {
         Shell.run("mount", "-o", "remount,ro", directory.toString());
         assertThatThrownBy(() -> NodeDirectory.prepare(directory))

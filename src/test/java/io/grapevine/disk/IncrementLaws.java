@@ -197,7 +197,7 @@ final class IncrementLaws {
                     case 3 -> machine.remove(random.nextInt(8) == 0 ? large : key);
                     case 4, 5 -> node.touch(key, ttl());
                     case 6 -> node.touch(large, ttl());
-                    case 7 -> node.addToSet("large-0", random.nextInt(900), random.nextInt(4) == 0 ? 300 : 1);
+                    case 7 -> node.addToSet("large-0", random.nextInt(2_000), random.nextInt(4) == 0 ? 700 : 1);
                     case 8 -> node.setField("large-1", "field-" + random.nextInt(9), randomBytes(3_000));
                     case 9 -> shedOrFetch(key);
                     case 10 -> receive(key);
@@ -277,12 +277,12 @@ final class IncrementLaws {
     void eachTruncationAndEachFlippedBitLosesOnlyTheIncrementsFromThere() throws IOException {
         History history = new History(1);
         AppendingNode node = history.node;
-        node.addToSet("set", 0, 200);
+        node.addToSet("set", 0, 900);
         List<Runnable> changes = List.of(
                 () -> node.machine.put("a", "1", 60 * SECOND),
                 () -> node.machine.shed(node.machine.put("b", "2")),
                 () -> node.touch("a", 120 * SECOND),
-                () -> node.addToSet("set", 200, 1),
+                () -> node.addToSet("set", 900, 1),
                 () -> node.machine.remove("a"));
         for (Runnable change : changes) {
             change.run();

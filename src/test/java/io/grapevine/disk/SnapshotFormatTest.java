@@ -1,7 +1,9 @@
 package io.grapevine.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grapevine.base.BytePatch;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
@@ -10,18 +12,25 @@ import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.SnapshotBlock;
 import io.grapevine.protocol.SnapshotBlock.Dead;
+import io.grapevine.protocol.SnapshotBlock.Edit;
 import io.grapevine.protocol.SnapshotBlock.End;
 import io.grapevine.protocol.SnapshotBlock.Entries;
+import io.grapevine.protocol.SnapshotBlock.EntryTtl;
 import io.grapevine.protocol.SnapshotBlock.Head;
+import io.grapevine.protocol.SnapshotBlock.Increment;
 import io.grapevine.protocol.SnapshotBlock.TouchedEntry;
 import io.grapevine.protocol.SnapshotBlock.Touches;
+import io.grapevine.protocol.SnapshotBlock.Ttls;
+import io.grapevine.protocol.SnapshotBlock.Unknown;
 import io.grapevine.protocol.SnapshotCodec;
 import io.grapevine.store.block.EntryBlock;
+import io.grapevine.store.block.LargeDifference;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -83,6 +92,30 @@ final class SnapshotFormatTest {
         byte[] block = SnapshotCodec.encode(touches);
         assertThat(HexFormat.of().formatHex(block)).isEqualTo("050100112233445566778899aabbccddeeff0501a3185c5000000781d88ee16f00");
         assertThat(SnapshotCodec.decode(block)).isEqualTo(touches);
+    }
+
+    @Test
+    void writesTheBlocksOfIncrementsAsEver() throws MalformedDatagramException {
+        LargeDifference difference = new LargeDifference(9, new BytePatch(new byte[] {1, 2}), new byte[] {3}, 4);
+        List<SnapshotBlock> blocks = List.of(
+                new Increment(0x01020304, 1_800_000_000_000L, 5_000_000_000L, true),
+                new Edit(new Dot(ORIGIN, 6), CLOCK + 6, 0, VersionedEntry.FOREVER, new Dot(ORIGIN, 5), difference),
+                new Ttls(List.of(new EntryTtl(new Dot(ORIGIN, 5), CLOCK + 7, CLOCK + 1, 30_000_000_000L))),
+                new Unknown(List.of(new Dots(ORIGIN, LongRangeSet.of(2, 4)))));
+        assertThat(blocks).map(block -> HexFormat.of().formatHex(SnapshotCodec.encode(block))).containsExactly(
+                "100102030480a0f1c2b13480e497d01201",
+                "110100112233445566778899aabbccddeeff0601a3185c50000006000000000000000000"
+                        + "03050900000000000000040201020103",
+                "120100112233445566778899aabbccddeeff0501a3185c5000000701a3185c5000000181d88ee16f00",
+                "130100112233445566778899aabbccddeeff02010200");
+        for (SnapshotBlock block : blocks) {
+            byte[] bytes = SnapshotCodec.encode(block);
+            assertThat(SnapshotCodec.decode(bytes)).isEqualTo(block);
+            for (int length = 0; length < bytes.length; length++) {
+                byte[] cut = Arrays.copyOf(bytes, length);
+                assertThatThrownBy(() -> SnapshotCodec.decode(cut)).isInstanceOf(MalformedDatagramException.class);
+            }
+        }
     }
 
     private static String golden() throws IOException {

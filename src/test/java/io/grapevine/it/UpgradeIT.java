@@ -407,6 +407,65 @@ class UpgradeIT {
         assertThat(processes.client(0).metric("grapevine_strong_generation")).isOne();
     }
 
+    /** One node, so that no peer makes up for its files. */
+    @Test
+    void appendedChangesSurviveACrashARollbackAndASecondUpgrade() throws IOException {
+        Path disk = directory.resolve("disk");
+        NodeClient client = startAlone(disk, true);
+        client.put("removed", "first");
+        client.put("renewed", "first", "1h");
+        stop(0);
+
+        startAlone(disk, false);
+        client.remove("removed");
+        client.put("appended", "second");
+        killOnceSaved();
+        startAlone(disk, false);
+        assertThat(processes.process(0).output()).contains("event=crash-recovered");
+        assertThat(client.json("/v1/doctor").toString()).contains("all-crashed");
+        expectAlone("renewed", "appended");
+        client.put("stopped", "third");
+        stop(0);
+
+        startAlone(disk, true);
+        expectAlone("renewed", "appended", "stopped");
+        client.remove("appended");
+        client.put("rolled-back", "fourth");
+        stop(0);
+        assertThat(disk).isDirectoryContaining("glob:**.changes");
+
+        startAlone(disk, false);
+        expectAlone("renewed", "stopped", "rolled-back");
+        assertThat(processes.process(0).output()).doesNotContain("event=crash-recovered", "event=changes-skipped");
+        client.remove("renewed");
+        killOnceSaved();
+        startAlone(disk, false);
+        expectAlone("stopped", "rolled-back");
+        assertThat(started).allSatisfy(process -> assertThat(process.output()).doesNotContain("event=roster-outdated"));
+    }
+
+    private NodeClient startAlone(Path disk, boolean byPrevious) {
+        NodeProcess process = processes.start(0, byPrevious ? older : NodeProcess.THIS_VERSION, config -> {
+            config.disk().put("directory", disk.toString());
+            return config.seeds(List.of());
+        });
+        started.add(process);
+        process.awaitReady();
+        return process.client();
+    }
+
+    private void killOnceSaved() {
+        long changedNanos = System.nanoTime();
+        soon().until(() -> (System.nanoTime() - changedNanos) / 1e9
+                > processes.client(0).metric("grapevine_snapshot_age_seconds"));
+        kill(0);
+    }
+
+    private void expectAlone(String... keys) {
+        assertThat(processes.client(0).entryCount()).isEqualTo(keys.length);
+        assertThat(keys).allSatisfy(key -> assertThat(processes.client(0).get(key)).as(key).doesNotStartWith("<"));
+    }
+
     @Nested
     @SecondStage
     class FurtherCases {

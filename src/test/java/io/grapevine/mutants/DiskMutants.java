@@ -18,6 +18,10 @@ final class DiskMutants {
     private static final String STARTS = "disk.SnapshotsTest";
     private static final String STRONG = "disk.StrongSnapshotTest";
     private static final String LAWS = "disk.SnapshotLaws";
+    private static final String REPLAY = "node/increments/SnapshotReplay.java";
+    private static final String INCREMENTS = "disk.IncrementsTest";
+    private static final String INCREMENT_LAWS = "disk.IncrementLaws";
+    private static final String LAST_INCREMENT = "aStartFindsTheMapOfTheLastWholeIncrement";
     private static final String ANY_CHANGE = "changesDuringWritingDoNoHarm";
 
     private DiskMutants() {}
@@ -77,6 +81,17 @@ final class DiskMutants {
                         .edit("strong/state/StrongState.java", "in neither part.\n            abortScans();\n", "in neither part.\n"),
                 Mutant.ofTest("on disk: a clock that was set back extends the ttls of strong keys", STRONG, "clockThatWasSetBackExtendsNoTtl")
                         .edit("base/Now.java", "Math.max(0, wallMillis - earlierWallMillis)", "wallMillis - earlierWallMillis"),
+                Mutant.ofTest("on disk: a start ignores appended ttls", INCREMENT_LAWS, LAST_INCREMENT)
+                        .edit(REPLAY, "        if (ttl != null) {", "        if (ttl != null && lastNanos < 0) {"),
+                Mutant.ofTest("on disk: a shed entry comes back", INCREMENT_LAWS, LAST_INCREMENT)
+                        .edit(REPLAY, " || states.isUnknown(dot)", ""),
+                Mutant.ofTest("on disk: increments lack the removed entries", INCREMENT_LAWS, LAST_INCREMENT)
+                        .edit("crdt/ChangeTracker.java", "onSeen(entry.origin(), deadNumber, deadNumber);", ""),
+                Mutant.ofTest("on disk: changes are applied to any snapshot", INCREMENTS,
+                                "changesAreNotAppliedToAnotherSnapshotOfTheSameName")
+                        .edit("disk/ChangeFileReader.java", "head.follows() != checksum", "head.follows() == 0"),
+                Mutant.ofTest("on disk: a stop appends nothing", INCREMENTS, "aStopWithoutTimeForASnapshotLosesNothing")
+                        .edit("disk/SnapshotKeeper.java", "        appender.append(true, givenUp);\n", ""),
                 Mutant.ofTest("on disk: two nodes of one name use the same files", STARTS,
                                 "nameCanBeUsedByOneNodeAtATime")
                         .edit("disk/ProcessLock.java", "channel.tryLock() != null", "channel.isOpen()"));
