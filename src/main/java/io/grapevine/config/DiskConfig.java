@@ -11,8 +11,9 @@ import java.time.Duration;
  *     Several nodes may use the same directory. No default.
  * @param interval the time from the end of one snapshot to the beginning of the next. 100 ms to 1 day.
  * @param sync when the log of strong keys is synced: {@link #SYNC_ALWAYS} (the default) or {@link #SYNC_EVERY_SECOND}
- * @param followsSize whether {@code interval} is only the upper limit, and small snapshots are written more often. That
- *     is the default, with a limit of 30 s, unless the config sets an interval
+ * @param followsSize whether changes are appended every second, and a snapshot is written when they have grown. While
+ *     they cannot be appended, {@code interval} is the upper limit. That is the default, with a limit of 30 s, unless
+ *     the config sets an interval
  */
 public record DiskConfig(String directory, Duration interval, String sync, boolean followsSize) {
 

@@ -103,7 +103,7 @@ final class SnapshotKeeper {
         needsChangeFile |= wasOpen && !appender.isOpen();
     }
 
-    /** Each run writes one snapshot, which makes a restored backup its own, and tells the large values. */
+    /** Each run writes one snapshot, which makes a restored backup its own, and gives edits their bases. */
     private boolean areChangesSavedElsewhere() {
         return appender.isOpen() && !failing && generations.hasPublished()
                 && (section.version() == saved.strongVersion() || section.isInLog()) && !shouldResize(measureRoom());

@@ -10,7 +10,8 @@ import java.nio.file.Path;
  * @param cluster the cluster whose files are read
  * @param intervalMillis the time from the end of one snapshot to the start of the next
  * @param isLogRelaxed whether the log of strong keys is synced only once a second
- * @param followsSize whether {@code intervalMillis} is only the upper limit
+ * @param followsSize whether changes are appended. {@code intervalMillis} is then only the upper limit for snapshots
+ *     of what cannot be appended
  */
 public record SnapshotSettings(
         Path directory, String name, String cluster, long intervalMillis, boolean isLogRelaxed, boolean followsSize) {

@@ -1,6 +1,6 @@
 /**
- * Snapshots: writes the map to files in the background, and reads it at the next start ("Snapshots" in
- * docs/PERSISTENCE.md).
+ * Snapshots and their changes: writes the map to files in the background, and reads it at the next start
+ * (docs/PERSISTENCE.md).
  *
  * <h2>Decision 15: a snapshot is merged like any other change</h2>
  * A starting node reads its snapshot through the same merge as a delta or a stream. So no recovery procedure is needed: an old file, or one of
@@ -19,13 +19,30 @@
  * <p>Strong keys are not merged. A file has them as they were at one position of their log ({@link io.grapevine.disk.SnapshotSection}). A starting node replaces them by
  * those of the leader, or, if all voters have restarted, by those of the most advanced file.
  *
- * <p><b>Instead of</b> a log of changes. That would lose less when all nodes crash at once, and cost a disk write for each write, compaction, and a
- * second record of what the map holds. A cache whose nodes fail one at a time does not need it.
+ * <h2>Decision 15, continued: changes are appended as small snapshots</h2>
+ * Snapshots alone cost disk writes in proportion to the data: a pod with 1.5 million sessions wrote 610 GB a day, and a
+ * crash of all pods still undid half a minute of logouts. So a node appends an <i>increment</i> every second, and writes
+ * a snapshot only when the increments have grown. {@code node.increments} says why they restore the map.
+ *
+ * <ul>
+ * <li><b>An increment has states, and no operations.</b> It is read from the map, and goes through the codec and the
+ *     merge of snapshots. So a key that changes a thousand times in a second is written once, and a write only notes
+ *     its dots, in bounded memory however long the disk hangs.
+ * <li><b>Each increment names the checksum of its predecessor</b>, and the first one that of the snapshot. So a gap
+ *     ends the file, and changes never meet another snapshot of the same name.
+ * <li><b>One thread writes both.</b> It appends between the slices of a snapshot. The new snapshot gets its own first
+ *     increment before it is published, so no synced change is lost with the previous one.
+ * <li><b>Whatever increments cannot describe, a snapshot does</b>: after a failed append, and when keys move between
+ *     the map and the strong entries.
+ * </ul>
+ *
+ * <p><b>Instead of</b> a log of operations, which would be a second record of what the map holds, and would queue
+ * values in memory while the disk is slow. And instead of a sync before each reply, which strong keys offer.
  *
  * <h2>Files in the directory</h2>
  * <ul>
  * <li>{@code NAME.N.snapshot}: {@code N} counts up. One that could not be read at startup is kept until the node stops.
- *     No snapshot is written while nothing changes.
+ * <li>{@code NAME.N.changes} has the increments of that snapshot ({@code ChangeFile}). The next run goes on with it.
  * <li>{@code NAME.N.snapshot.foreign}: a snapshot of another cluster or release that was older than the node's own. It
  *     is never deleted.
  * <li>{@code NAME.snapshot.tmp} is being written, and {@code NAME.snapshot.lock} is locked while a node of this name

@@ -29,6 +29,8 @@
  *     for more than 50 ms.
  * <li>{@code strong-restart}: no error, no wait above 1 s, and no term beyond the handovers. {@code slow-disk}: a failover within 4 s with syncs of 400 ms, and
  *     a leader with syncs of 1.2 s. {@code bullmq}: at most 3 times as long as redis-server.
+ * <li>{@code disk}: 10 GB a day at one change a second, 4 bytes written for each one changed, 2 s lost in a crash, 0.9
+ *     of the writes without a disk, and a start in twice the time of one from a snapshot.
  * <li>{@code hits}: the better of an exact LRU and Caffeine, less 1, and more than both on average.
  * <li>{@code replicate}, with all that the nodes can take: a write is shown after 100 ms (p99), and all nodes are equal 2 s after the last one.
  * <li>{@code cluster}: a killed process is marked dead within 10 s, and one that was stopped is ready 2 s after it goes on. {@code restarts}: no write is lost.

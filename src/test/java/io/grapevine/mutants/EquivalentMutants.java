@@ -56,7 +56,8 @@ final class EquivalentMutants {
                                 "map.hlc().last()"),
                         "all nodes follow the fastest clock, so none is behind for longer than a message takes"),
                 new Reasoned(Mutant.of("on disk: a block of a file is loaded in one slice", "")
-                        .edit("disk/SnapshotLoader.java", "ENTRIES_PER_SLICE = 256", "ENTRIES_PER_SLICE = Integer.MAX_VALUE"),
+                        .edit("node/increments/SnapshotReplay.java", "ENTRIES_PER_SLICE = 256",
+                                "ENTRIES_PER_SLICE = Integer.MAX_VALUE"),
                         "a block has what its writer read in one slice, 64 KiB, so some thousand entries at most (\"on disk: a file's"
                                 + " entries are read under one lock\")"));
     }
