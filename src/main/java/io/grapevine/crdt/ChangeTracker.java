@@ -47,7 +47,8 @@ public final class ChangeTracker {
     }
 
     private final List<Subscription> subscriptions = new ArrayList<>();
-    private boolean isLoading;
+    /** This node's origin while it loads entries; otherwise null. */
+    private @Nullable Origin loader;
     /** The entry that has died last. If it is live again in the same step, only its TTL has changed. */
     private @Nullable Origin deadOrigin;
 
@@ -68,13 +69,17 @@ public final class ChangeTracker {
         deadOrigin = null;
     }
 
-    /** Runs a step that loads entries from the disk. Their dots count as changed, but not their contents and TTLs. */
-    public void load(Runnable step) {
-        isLoading = true;
+    /**
+     * Runs a step that loads entries from the disk. Their dots count as changed, but not their contents and TTLs.
+     *
+     * @param self the origin of this run, whose entries are never on the disk yet
+     */
+    public void load(Origin self, Runnable step) {
+        loader = self;
         try {
             step.run();
         } finally {
-            isLoading = false;
+            loader = null;
         }
     }
 
@@ -92,7 +97,7 @@ public final class ChangeTracker {
         for (int i = 0; i < subscriptions.size(); i++) {
             ChangedDots.OfOrigin dots = subscriptions.get(i).dots.of(entry.origin());
             dots.changed.add(number, number);
-            if (!isLoading) {
+            if (!isLoaded(entry.origin())) {
                 (isTouch ? dots.retimed : dots.added).add(number, number);
             }
         }
@@ -111,8 +116,12 @@ public final class ChangeTracker {
     /** The dot has another deadline, or is unknown now and may have a last touch on record. */
     void onTtlChanged(Dot dot) {
         onSeen(dot.origin(), dot.number(), dot.number());
-        for (int i = 0; i < subscriptions.size() && !isLoading; i++) {
+        for (int i = 0; i < subscriptions.size() && !isLoaded(dot.origin()); i++) {
             subscriptions.get(i).dots.of(dot.origin()).retimed.add(dot.number(), dot.number());
         }
+    }
+
+    private boolean isLoaded(Origin origin) {
+        return loader != null && !loader.equals(origin);
     }
 }

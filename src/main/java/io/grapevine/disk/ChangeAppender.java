@@ -21,12 +21,18 @@ final class ChangeAppender {
     /** While snapshots fail, the changes may take this much, or as much as their snapshot. The next one needs room. */
     private static final long MIN_OVERGROWN_BYTES = 16 << 20;
 
+    private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
     private final NodeDriver driver;
     private final SnapshotSection section;
     private final SnapshotSettings settings;
     private final SnapshotCounters counters;
     private @Nullable ChangeFile file;
-    private boolean hasWarned;
+    /** When the last append ended, and how long it took. */
+    private long endedNanos;
+
+    private long tookNanos;
+    private @Nullable Long warnedNanos;
     /** Other threads read these two. When the last period began, by the node's clock. */
     private volatile long begunNanos;
     /** What the last increment has saved; null if the newest snapshot has none. */
@@ -37,7 +43,8 @@ final class ChangeAppender {
         this.section = section;
         this.settings = settings;
         this.counters = counters;
-        begunNanos = driver.nanos() - TimeUnit.MILLISECONDS.toNanos(PERIOD_MILLIS);
+        endedNanos = driver.nanos();
+        begunNanos = endedNanos - TimeUnit.MILLISECONDS.toNanos(PERIOD_MILLIS);
     }
 
     // ---- inputs
@@ -56,9 +63,9 @@ final class ChangeAppender {
         }
     }
 
-    /** Appends the changes if a period has passed. */
+    /** Appends the changes if a period has passed. A slow disk leaves half of its time to the snapshot. */
     void appendIfDue(BooleanSupplier givenUp) {
-        if (millisUntilDue() <= 0) {
+        if (file != null && millisUntilDue() <= 0 && driver.nanos() - endedNanos >= tookNanos) {
             append(false, givenUp);
         }
     }
@@ -81,10 +88,11 @@ final class ChangeAppender {
         if (current.exists() && (!isNeeded || tryAppend(current, endsRun, () -> {}, givenUp))) {
             saved = point;
             counters.onCurrent(systemNanos);
-            hasWarned &= !isNeeded;
         } else {
             close();
         }
+        endedNanos = driver.nanos();
+        tookNanos = endedNanos - begunNanos;
     }
 
     /** Writes the first increment of the next file, while the current one goes on. Returns false if that fails. */
@@ -150,8 +158,8 @@ final class ChangeAppender {
     }
 
     private void warn(String why) {
-        if (!hasWarned) {
-            hasWarned = true;
+        if (warnedNanos == null || driver.nanos() - warnedNanos >= WARNING_PAUSE_NANOS) {
+            warnedNanos = driver.nanos();
             driver.report(new NodeEvent(
                     NodeEvent.Level.WARN,
                     "changes-failed",

@@ -30,6 +30,8 @@ final class ChangeFile {
     private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** It also writes one if the wall clock was set by more than this, because a start measures from the last one. */
     private static final long CLOCK_STEP_MILLIS = 100;
+    /** A longer file may take at most 1.5 times as much as the data. */
+    private static final long ALWAYS_ALLOWED_BYTES = 64 << 20;
 
     private final NodeDriver driver;
     private final IncrementWriter writer;
@@ -99,7 +101,10 @@ final class ChangeFile {
         Now begun = driver.now();
         long[] surcharge = {0};
         try (SnapshotFileWriter out = new SnapshotFileWriter(open())) {
-            out.limitedBy(more -> limit.check(snapshotBytes + bytes + more));
+            out.limitedBy(more -> {
+                requireRoom(bytes + more);
+                limit.check(snapshotBytes + bytes + more);
+            });
             out.write(new Increment(checksum, Math.max(0, begun.wallMillis()), begun.nanos() - snapshotNanos, endsRun));
             IncrementWriter.Sink<IOException> sink = (SnapshotBlock block) -> {
                 surcharge[0] += SnapshotReplay.surchargeBytes(block);
@@ -120,6 +125,14 @@ final class ChangeFile {
         }
         latest = begun;
         return Outcome.COMPLETE;
+    }
+
+    /** Clients may write faster than a snapshot is written, and must not fill the disk meanwhile. */
+    private void requireRoom(long fileBytes) throws IOException {
+        long dataBytes = Math.max(snapshotBytes, driver.map().counts().liveBytes());
+        if (fileBytes > Math.max(ALWAYS_ALLOWED_BYTES, dataBytes + dataBytes / 2)) {
+            throw new IOException("they grow faster than a snapshot can replace them");
+        }
     }
 
     /** Opens the file for each increment, to notice if somebody has removed or replaced it. */

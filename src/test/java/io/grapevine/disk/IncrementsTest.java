@@ -154,6 +154,27 @@ final class IncrementsTest {
     }
 
     @Test
+    void slowAppendsLeaveTimeToTheSnapshot() throws IOException {
+        fill("key-", 4_000, 1_000);
+        node.tick();
+        Path changes = node.changes();
+        long[] length = {Files.size(changes)};
+        int[] appendCount = {0};
+        machine.pass(SECOND);
+        node.keeper.writeOnRequest(() -> {
+            // Each append takes two seconds, from its first block on, and each slice of the snapshot 100 ms.
+            machine.put("busy", "1");
+            long grown = directory.resolve("node.1.changes").toFile().length() - length[0];
+            length[0] += grown;
+            boolean isAppending = grown > 0 && grown < 50;
+            appendCount[0] += isAppending ? 1 : 0;
+            machine.pass(isAppending ? 2 * SECOND : SECOND / 10);
+            return false;
+        });
+        assertThat(appendCount[0]).as("beside some 70 slices").isBetween(2, 6);
+    }
+
+    @Test
     void moreChangesThanOneLockCanReadAreSavedInPasses() throws IOException {
         fill("key-", 30_000, 1);
         node.tick();

@@ -234,7 +234,7 @@ public final class SnapshotReplay {
 
     private void load(BiConsumer<Node, Now> step) {
         latest = lock.call((node, now) -> {
-            map.changes().load(() -> step.accept(node, now));
+            map.changes().load(map.self(), () -> step.accept(node, now));
             return now;
         });
     }
