@@ -114,7 +114,9 @@ final class ChangeFile {
             if (outcome != Outcome.COMPLETE) {
                 return outcome;
             }
-            out.finish(writer.entryCount(), driver.call((node, now) -> node.map().hlc().last()));
+            out.finish(
+                    writer.entryCount(),
+                    driver.call((node, now) -> node.map().hlc().last()));
             checksum = out.endChecksum();
             bytes += out.bytes();
             surchargeBytes += surchargeBytes(out.bytes(), surcharge[0]);

@@ -55,7 +55,11 @@ final class DiskServer implements AutoCloseable {
             }
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             command.addAll(List.of(
-                    "-Xmx1g", "-jar", jar.toString(), "run", config.in(directory).toString()));
+                    "-Xmx1g",
+                    "-jar",
+                    jar.toString(),
+                    "run",
+                    config.in(directory).toString()));
         }
     }
 
@@ -140,10 +144,7 @@ final class DiskServer implements AutoCloseable {
     }
 
     private static void await(BooleanSupplier condition) {
-        Awaitility.await()
-                .atMost(PATIENCE)
-                .pollInterval(Duration.ofMillis(50))
-                .until(condition::getAsBoolean);
+        Awaitility.await().atMost(PATIENCE).pollInterval(Duration.ofMillis(50)).until(condition::getAsBoolean);
     }
 
     /** Ends the process with SIGKILL. */

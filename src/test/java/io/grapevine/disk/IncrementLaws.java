@@ -47,9 +47,15 @@ final class IncrementLaws {
             return machine.driver.call((node, now) -> {
                 OrMap map = node.map();
                 State state = new State(
-                        new TreeMap<>(), new TreeMap<>(), node.retainedRemovals().size());
-                map.scans().byDot().next(Integer.MAX_VALUE, entry -> state.entries.put(entry.dot(), entry.version(now)));
-                map.dots().origins().forEach(origin -> state.dead.put(origin, map.dots().dead(origin, 1, 1L << 50)));
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        node.retainedRemovals().size());
+                map.scans()
+                        .byDot()
+                        .next(Integer.MAX_VALUE, entry -> state.entries.put(entry.dot(), entry.version(now)));
+                map.dots()
+                        .origins()
+                        .forEach(origin -> state.dead.put(origin, map.dots().dead(origin, 1, 1L << 50)));
                 state.dead.values().removeIf(LongRangeSet::isEmpty);
                 return state;
             });
@@ -173,7 +179,9 @@ final class IncrementLaws {
                     .orElseThrow();
             Path copy = Files.createDirectories(directory.resolve("copy"));
             Path snapshot = copy.resolve("node.1.snapshot");
-            Files.write(snapshot, Files.readAllBytes(machine.generations.newestFirst().get(0)));
+            Files.write(
+                    snapshot,
+                    Files.readAllBytes(machine.generations.newestFirst().get(0)));
             Files.write(SnapshotFiles.changesOf(snapshot), changes);
 
             long downNanos = random.nextInt(3) * 4 * SECOND;
@@ -202,8 +210,8 @@ final class IncrementLaws {
                     case 9 -> shedOrFetch(key);
                     case 10 -> receive(key);
                     case 11 ->
-                        machine.driver.run((core, now) ->
-                                core.retainedRemovals().merge(random.nextLong(), core.map().hlc().last()));
+                        machine.driver.run((core, now) -> core.retainedRemovals()
+                                .merge(random.nextLong(), core.map().hlc().last()));
                     default -> expire();
                 }
             }
@@ -266,8 +274,9 @@ final class IncrementLaws {
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
-            assertThat(history.machine.reported()).as("seed %s", seed).doesNotContain(
-                    "WARN changes-failed", "ALARM changes-skipped", "ALARM snapshot-failed");
+            assertThat(history.machine.reported())
+                    .as("seed %s", seed)
+                    .doesNotContain("WARN changes-failed", "ALARM changes-skipped", "ALARM snapshot-failed");
             checkCount += history.checkCount;
         }
         assertThat(checkCount).isGreaterThan(20 * seeds.length);

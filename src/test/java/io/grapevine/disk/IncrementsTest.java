@@ -244,7 +244,8 @@ final class IncrementsTest {
         });
         node.tick();
         node.start();
-        assertThat(machine.driver.<Integer>call((core, now) -> core.retainedRemovals().size()))
+        assertThat(machine.driver.<Integer>call(
+                        (core, now) -> core.retainedRemovals().size()))
                 .isOne();
         assertThat(machine.map().lapsed().isShared()).isTrue();
         assertThat(machine.map().lapsed().hasExpired(lapsed)).isTrue();

@@ -63,7 +63,10 @@ public final class IncrementWriter {
     }
 
     /** If the dots are few, their scan and its first slice are made under the lock that has taken them. */
-    private record Pass(ChangedDots dots, @Nullable ChangeScan scan, @Nullable Slice first) {}
+    private record Pass(
+            ChangedDots dots,
+            @Nullable ChangeScan scan,
+            @Nullable Slice first) {}
 
     private final NodeLock lock;
     private final Subscription changes;

@@ -59,9 +59,9 @@ public final class SavedValues {
     /** Notes dots that have no entry any more. They serve as bases until {@link #dropEnded}. */
     void onEnded(Origin origin, LongRangeSet numbers) {
         if (!byDot.isEmpty()) {
-            numbers.forEachRange((first, last) -> ended.addAll(byDot.subMap(
-                            new Dot(origin, first), true, new Dot(origin, last), true)
-                    .values()));
+            numbers.forEachRange((first, last) ->
+                    ended.addAll(byDot.subMap(new Dot(origin, first), true, new Dot(origin, last), true)
+                            .values()));
         }
     }
 

@@ -91,7 +91,8 @@ final class DiskWriter {
         List<Entry> entries = map.scans().everything().next(Integer.MAX_VALUE);
         List<Dots> dead = new ArrayList<>();
         for (Origin origin : map.dots().origins()) {
-            dead.add(new Dots(origin, map.dots().dead(origin, 1, Math.max(1, map.dots().highest(origin)))));
+            dead.add(new Dots(
+                    origin, map.dots().dead(origin, 1, Math.max(1, map.dots().highest(origin)))));
         }
         List<TouchedEntry> expired = new ArrayList<>();
         map.lapsed().touches().forEach(one -> expired.add(new TouchedEntry(one.dot(), one.touch(), 0)));
@@ -103,7 +104,8 @@ final class DiskWriter {
         Turn turn = new Turn(run.node, now);
         IncrementWriter changes = new IncrementWriter(turn, run.node);
         changes.setSaved(largeValues);
-        Entries live = new Entries(entries.stream().map(entry -> entry.version(now)).toList());
+        Entries live =
+                new Entries(entries.stream().map(entry -> entry.version(now)).toList());
         return new Snapshot(turn, now, map.hlc().last(), List.of(live, new Dead(dead), new Touches(expired)), changes);
     }
 }
