@@ -11,6 +11,7 @@
  *
  * <p>This package names no optional part. It has two seams, whose defaults serve merged keys only:
  * {@link io.grapevine.node.StrongHooks} and the {@code WriteTarget}. The subpackage {@code strong} replaces both.
+ * The subpackage {@code increments} reads and merges the changes that a node saves between its snapshots.
  *
  * <h2>Readiness</h2>
  * A node is ready when it holds the data that the cluster had when the node joined. The rules are:

@@ -37,7 +37,7 @@ class ShapeTest {
     private static final Map<String, List<String>> WITHIN =
             Map.of("cache", List.of("admin", "eventloop", "redis", "strong", "", "documents", "values", "keys", "threads"),
                     "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
-                    "node", List.of("strong", ""),
+                    "node", List.of("increments", "strong", ""),
                     "replication", List.of("", "expiry", "repair", "receive", "eviction", "send", "common"),
                     "store", List.of("redis", "eviction", "order", "", "block"),
                     "app", List.of("warmup", "redis", "audit", "blobs", "source", "strong", "", "meters"),

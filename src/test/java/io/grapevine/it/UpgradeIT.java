@@ -421,7 +421,7 @@ class UpgradeIT {
         client.put("appended", "second");
         killOnceSaved();
         startAlone(disk, false);
-        assertThat(processes.process(0).output()).contains("event=crash-recovered");
+        processes.process(0).awaitOutput("event=crash-recovered");
         assertThat(client.json("/v1/doctor").toString()).contains("all-crashed");
         expectAlone("renewed", "appended");
         client.put("stopped", "third");
@@ -436,9 +436,11 @@ class UpgradeIT {
 
         startAlone(disk, false);
         expectAlone("renewed", "stopped", "rolled-back");
-        assertThat(processes.process(0).output()).doesNotContain("event=crash-recovered", "event=changes-skipped");
+        NodeProcess upgraded = processes.process(0);
+        upgraded.awaitOutput("event=snapshot-loaded");
         client.remove("renewed");
         killOnceSaved();
+        assertThat(upgraded.output()).doesNotContain("event=crash-recovered", "event=changes-skipped");
         startAlone(disk, false);
         expectAlone("stopped", "rolled-back");
         assertThat(started).allSatisfy(process -> assertThat(process.output()).doesNotContain("event=roster-outdated"));
