@@ -31,6 +31,9 @@ public final class ChangeScan {
 
         private long stepsLeft;
         private long bytesLeft;
+        /** Stops the JIT from removing the reads of a prefetch. */
+        @SuppressWarnings("unused")
+        private long prefetched;
     }
 
     private record Numbers(Origin origin, LongRangeSet changed, LongRangeSet added, LongRangeSet retimed) {}
@@ -86,6 +89,9 @@ public final class ChangeScan {
         int limit = (int) slice.stepsLeft;
         LongRangeSet live = dots.live(at.origin, first, last, limit);
         long end = live.size() == limit ? live.highest() : last;
+        if (live.size() > 1) {
+            slice.prefetched = dots.prefetch(at.origin, first, end, (int) live.size());
+        }
         LongRangeSet seen = dots.seen(at.origin, first, end);
         LongRangeSet lapsed = at.retimed.within(first, end).minus(seen).head(limit);
         end = readEntries(dots, at, live, lapsed.size() == limit ? lapsed.highest() : end, slice);

@@ -13,11 +13,16 @@ import java.util.function.Consumer;
  */
 public final class DotScan {
 
+    private static final int MAX_PREFETCHED = 2_048;
+
     private final OriginStates origins;
     private Origin origin = new Origin(0, 0);
     private long number = 1;
     private long last;
     private boolean done;
+    /** Stops the JIT from removing the reads of a prefetch. */
+    @SuppressWarnings("unused")
+    private long prefetched;
 
     DotScan(OriginStates origins) {
         this.origins = origins;
@@ -49,6 +54,7 @@ public final class DotScan {
 
     /** Visits entries of one origin, and moves on to the next origin after the last one. Returns how much of the limit is left. */
     private int visitOrigin(OriginState originState, int limit, Consumer<Entry> visitor) {
+        prefetched = originState.prefetch(number, last, Math.min(limit, MAX_PREFETCHED));
         int[] left = {limit};
         boolean finished = originState.visit(number, last, entry -> {
             if (left[0] == 0) {

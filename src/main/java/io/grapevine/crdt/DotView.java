@@ -37,6 +37,11 @@ public final class DotView {
         return entries;
     }
 
+    /** See {@link OriginState#prefetch}. */
+    long prefetch(Origin origin, long first, long last, int limit) {
+        return origins.orEmpty(origin).prefetch(first, last, limit);
+    }
+
     /** The origins of which at least one number was seen, in order. */
     public Collection<Origin> origins() {
         return Collections.unmodifiableSet(origins.all().keySet());

@@ -159,6 +159,7 @@ public final class FullStateScan {
     /** Reads the new entries of the next keys, and all versions of a value together. Returns whether more keys are left. */
     private boolean readNewByKey(int limitBytes) {
         long bytes = 0;
+        keys.lookAhead(nextHash, ENTRIES_PER_LOOK);
         for (int i = 0; i < ENTRIES_PER_LOOK && bytes < limitBytes; i++) {
             Entry first = keys.firstAtOrAfter(nextHash);
             for (Entry entry = first; entry != null; entry = keys.nextWithHash(entry)) {

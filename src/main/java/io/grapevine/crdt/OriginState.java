@@ -146,6 +146,21 @@ final class OriginState extends StoredOrigin {
         seen.remove(number);
     }
 
+    /** Loads the first entries of a range into the processor's cache, as {@link Prefetch} does for keys. */
+    long prefetch(long first, long last, int limit) {
+        int[] found = new int[limit];
+        int[] count = {0};
+        live().visit(first, last, (number, slot) -> {
+            found[count[0]++] = slot;
+            return count[0] < limit;
+        });
+        long read = 0;
+        for (int i = 0; i < count[0]; i++) {
+            read += slots.look(found[i]);
+        }
+        return read;
+    }
+
     /** Passes the live entries from {@code first} to {@code last} to the visitor, in order, until it returns false. */
     boolean visit(long first, long last, Predicate<Entry> visitor) {
         return live().visit(first, last, (number, slot) -> visitor.test(slots.read(slot)));

@@ -137,13 +137,13 @@ final class ChangeAppender {
     }
 
     /**
-     * Whether the changes cost half as much as a snapshot. A start then reads 1.5 times a snapshot, and the node writes
-     * each changed byte three times.
+     * Whether the changes cost as much as their snapshot, which bounds the time of a start, or half as much as the
+     * entries weigh, so that two snapshots with their changes take at most three times that.
      */
     boolean hasGrown() {
         long liveBytes = driver.map().counts().liveBytes();
         return file != null
-                && file.costBytes() >= Math.max(MIN_GROWN_BYTES, Math.min(file.snapshotBytes(), liveBytes) / 2);
+                && file.costBytes() >= Math.max(MIN_GROWN_BYTES, Math.min(file.snapshotBytes(), liveBytes / 2));
     }
 
     /** For any thread. */
