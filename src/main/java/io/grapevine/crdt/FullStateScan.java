@@ -28,6 +28,7 @@ public final class FullStateScan {
     /** A slice has one look for this much of its limit, and a few more. It ends then, even if they have found nothing. */
     private static final int BYTES_PER_LOOK = 16 << 10;
     private static final int MIN_LOOKS = 4;
+    private static final int PREFETCHED_KEYS = 32;
 
     private enum Pass {
         OLD_BY_DOT,
@@ -159,8 +160,10 @@ public final class FullStateScan {
     /** Reads the new entries of the next keys, and all versions of a value together. Returns whether more keys are left. */
     private boolean readNewByKey(int limitBytes) {
         long bytes = 0;
-        keys.lookAhead(nextHash, ENTRIES_PER_LOOK);
         for (int i = 0; i < ENTRIES_PER_LOOK && bytes < limitBytes; i++) {
+            if (i % PREFETCHED_KEYS == 0) {
+                keys.lookAhead(nextHash, PREFETCHED_KEYS);
+            }
             Entry first = keys.firstAtOrAfter(nextHash);
             for (Entry entry = first; entry != null; entry = keys.nextWithHash(entry)) {
                 if (!entry.isStrong() && !isOld(entry)) {

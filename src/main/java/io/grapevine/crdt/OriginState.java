@@ -148,11 +148,11 @@ final class OriginState extends StoredOrigin {
 
     /** Loads the first entries of a range into the processor's cache, as {@link Prefetch} does for keys. */
     long prefetch(long first, long last, int limit) {
-        int[] found = new int[limit];
+        int[] found = new int[(int) Math.min(limit, live().count())];
         int[] count = {0};
         live().visit(first, last, (number, slot) -> {
             found[count[0]++] = slot;
-            return count[0] < limit;
+            return count[0] < found.length;
         });
         long read = 0;
         for (int i = 0; i < count[0]; i++) {

@@ -11,7 +11,6 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,11 +26,8 @@ final class DiskCommand extends Comparison {
     private static final int MAX_SESSIONS = 2_000_000;
     /** Completed by 12 digits, as redis-benchmark writes them. */
     private static final String PREFIX = "session:0000";
-    /** Random letters, so that Redis cannot compress them. */
-    private static final String VALUE =
-            new Random(1).ints(100, 'a', 'z' + 1).mapToObj(Character::toString).collect(Collectors.joining());
 
-    private static final int CHANGE_BYTES = key(0).length() + VALUE.length();
+    private static final int CHANGE_BYTES = key(0).length() + Sessions.VALUE.length();
     private static final long TTL_SECONDS = TimeUnit.DAYS.toSeconds(1);
     private static final int BUSY_RATE = 1_000;
     private static final int BATCH = 1_000;
@@ -158,7 +154,7 @@ final class DiskCommand extends Comparison {
     }
 
     private double throughput(DiskServer server) {
-        List<String> set = List.of("SET", PREFIX + "__rand_int__", VALUE, "EX", Long.toString(TTL_SECONDS));
+        List<String> set = List.of("SET", PREFIX + "__rand_int__", Sessions.VALUE, "EX", Long.toString(TTL_SECONDS));
         new Benchmark(server.port, 50, 1, requests / 2, sessions, set).run();
         return new Benchmark(server.port, 50, 1, requests, sessions, set)
                 .measure()
@@ -173,7 +169,7 @@ final class DiskCommand extends Comparison {
         try (Jedis redis = server.connect();
                 Pipeline pipeline = redis.pipelined()) {
             for (int i = 0; i < count; i++) {
-                pipeline.set(key(isInOrder ? i : random.nextInt(sessions)), VALUE, ttl());
+                pipeline.set(key(isInOrder ? i : random.nextInt(sessions)), Sessions.VALUE, ttl());
                 if (i % BATCH == 0) {
                     pipeline.sync();
                 }
@@ -187,7 +183,7 @@ final class DiskCommand extends Comparison {
         long done = 0;
         try (Jedis redis = server.connect()) {
             while (goesOn.test(done)) {
-                redis.set(key(random.nextInt(sessions)), VALUE, ttl());
+                redis.set(key(random.nextInt(sessions)), Sessions.VALUE, ttl());
                 LockSupport.parkNanos(begunNanos + TimeUnit.SECONDS.toNanos(++done) / perSecond - System.nanoTime());
             }
         }
