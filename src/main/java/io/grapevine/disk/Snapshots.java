@@ -44,7 +44,6 @@ public final class Snapshots {
 
     private final Vertx vertx;
     private final NodeDriver driver;
-    private final SnapshotSection section;
     private final SnapshotSettings settings;
     private final ProcessLock lock;
     private final SnapshotCounters counters;
@@ -71,7 +70,6 @@ public final class Snapshots {
             Vertx vertx, NodeDriver driver, SnapshotSection section, SnapshotSettings settings, ProcessLock lock, SnapshotCounters counters) {
         this.vertx = vertx;
         this.driver = driver;
-        this.section = section;
         this.settings = settings;
         this.lock = lock;
         this.counters = counters;
