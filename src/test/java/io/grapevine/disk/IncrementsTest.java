@@ -82,15 +82,16 @@ final class IncrementsTest {
     }
 
     @Test
-    void aSnapshotReplacesChangesOfHalfItsSizeAndThreeSnapshotsBoundTheFiles() throws IOException {
+    void aSnapshotReplacesGrownChangesAndTheFilesTakeThreeTimesTheData() throws IOException {
         fill("key-", 500, 10_000);
         node.tick();
-        long snapshotBytes = node.counters.bytes();
+        // Each file of changes exceeds its limit by up to the writes of one second.
+        long limitBytes = 3 * machine.map().counts().liveBytes() + 2 * 25 * 10_000;
         for (int second = 0; second < 40; second++) {
             fill("key-", 25, 10_000);
             machine.pass(SECOND);
             node.keeper.writeIfDue(() -> {
-                assertThat(directoryBytes()).isLessThan(snapshotBytes * 31 / 10);
+                assertThat(directoryBytes()).isLessThan(limitBytes);
                 return false;
             });
         }
