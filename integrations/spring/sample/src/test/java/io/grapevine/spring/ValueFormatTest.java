@@ -2,6 +2,7 @@ package io.grapevine.spring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -147,6 +148,7 @@ final class ValueFormatTest {
     private static void assertKept(ValueFormat format, Object value, Type type) throws Exception {
         byte[] json = format.write(value, type);
         assertEquals(value, format.read(json, type), () -> new String(json, UTF_8));
+        assertNull(((JsonFormat) format).findLoss(value, json, type));
     }
 
     @ParameterizedTest

@@ -46,6 +46,17 @@ final class GrapevineCache implements Cache {
         return classes.isEmpty() ? this : byKeys.computeIfAbsent(classes, any -> new GrapevineCache(name, values.ofKeys(classes), counts, byType));
     }
 
+    /** Null if the key has no text, so that nothing is cached under it. The annotated method must not fail for that. */
+    private @Nullable String textOf(Object key) {
+        try {
+            return CacheKeys.text(key);
+        } catch (IllegalArgumentException e) {
+            String text = "the cache " + name + " keeps nothing for some calls, because " + e.getMessage();
+            OneTimeWarnings.warn(text, text);
+            return null;
+        }
+    }
+
     CacheCounts counts() {
         return counts;
     }
@@ -64,11 +75,11 @@ final class GrapevineCache implements Cache {
 
     @Override
     public @Nullable ValueWrapper get(Object key) {
-        return of(key).find(CacheKeys.text(key), Object.class);
+        return of(key).find(textOf(key), Object.class);
     }
 
-    private @Nullable ValueWrapper find(String key, Class<?> wanted) {
-        ValueWrapper found = values.find(key, wanted);
+    private @Nullable ValueWrapper find(@Nullable String key, Class<?> wanted) {
+        ValueWrapper found = key == null ? null : values.find(key, wanted);
         (found == null ? counts.misses : counts.hits).increment();
         return found;
     }
@@ -76,7 +87,7 @@ final class GrapevineCache implements Cache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-        ValueWrapper found = of(key).find(CacheKeys.text(key), type == null ? Object.class : type);
+        ValueWrapper found = of(key).find(textOf(key), type == null ? Object.class : type);
         Object value = found == null ? null : found.get();
         if (value != null && type != null && !type.isInstance(value)) {
             throw new IllegalStateException(name + " has a " + value.getClass().getName() + " for " + key + ", and no " + type.getName());
@@ -87,13 +98,24 @@ final class GrapevineCache implements Cache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> @Nullable T get(Object key, Callable<T> method) {
-        String text = CacheKeys.text(key);
+        String text = textOf(key);
         GrapevineCache cache = of(key);
         ValueWrapper found = cache.find(text, Object.class);
+        if (text == null) {
+            return callUncached(key, method);
+        }
         try {
             return (T) (found != null ? found : cache.calls.get(text, () -> counted(method.call()))).get();
         } catch (SharedCalls.Thrown e) {
             throw new ValueRetrievalException(key, method, e.getCause());
+        }
+    }
+
+    private static <T> T callUncached(Object key, Callable<T> method) {
+        try {
+            return method.call();
+        } catch (Exception e) {
+            throw new ValueRetrievalException(key, method, e);
         }
     }
 
@@ -106,9 +128,12 @@ final class GrapevineCache implements Cache {
     @Override
     @SuppressWarnings("unchecked")
     public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> method) {
-        String text = CacheKeys.text(key);
+        String text = textOf(key);
         GrapevineCache cache = of(key);
         ValueWrapper found = cache.find(text, Object.class);
+        if (text == null) {
+            return method.get();
+        }
         return found != null ? CompletableFuture.completedFuture((T) found.get())
                 : cache.calls.retrieve(text, () -> method.get().thenApply(this::counted)).thenApply(value -> (T) value.get());
     }
@@ -122,14 +147,21 @@ final class GrapevineCache implements Cache {
 
     @Override
     public void put(Object key, @Nullable Object value) {
-        of(key).values.put(CacheKeys.text(key), value);
-        counts.puts.increment();
+        String text = textOf(key);
+        if (text != null) {
+            of(key).values.put(text, value);
+            counts.puts.increment();
+        }
     }
 
     /** For a merged key it is judged on this node: two can both write, and then all keep the same one of the two values. */
     @Override
     public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-        ValueWrapper present = of(key).values.putIfAbsent(CacheKeys.text(key), value);
+        String text = textOf(key);
+        if (text == null) {
+            return null;
+        }
+        ValueWrapper present = of(key).values.putIfAbsent(text, value);
         if (present == null) {
             counts.puts.increment();
         }
@@ -138,13 +170,16 @@ final class GrapevineCache implements Cache {
 
     @Override
     public void evict(Object key) {
-        values.evict(CacheKeys.text(key));
+        String text = textOf(key);
+        if (text != null) {
+            values.evict(text);
+        }
     }
 
     @Override
     public boolean evictIfPresent(Object key) {
-        String text = CacheKeys.text(key);
-        return values.store().synced(() -> values.store().remove(values.prefix() + text)).isDone();
+        String text = textOf(key);
+        return text != null && values.store().synced(() -> values.store().remove(values.prefix() + text)).isDone();
     }
 
     @Override

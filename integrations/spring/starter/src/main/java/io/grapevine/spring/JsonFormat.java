@@ -2,6 +2,7 @@ package io.grapevine.spring;
 
 import io.grapevine.cache.WriteOptions;
 import java.lang.reflect.Type;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Values as JSON, with the settings of the program's own mapper. They have just the fields of the object, so that others can read and write them. Where
@@ -10,6 +11,9 @@ import java.lang.reflect.Type;
  * <p>With the class in every value, others would have to write names of Java classes, and a renamed class would make values unreadable.
  */
 abstract class JsonFormat implements ValueFormat {
+
+    /** In a reason, it comes before the details that may differ from value to value. */
+    static final String DETAIL = ". The cause: ";
 
     private static final String JSON = "application/json";
     private static final String TYPED = JSON + ";java=\"";
@@ -32,6 +36,32 @@ abstract class JsonFormat implements ValueFormat {
             }
         }
         return true;
+    }
+
+    /**
+     * Reads a value back, and says why a hit would not equal it and what to change; null if it would.
+     *
+     * @param json what {@link #write} has made of the value
+     */
+    final @Nullable String findLoss(@Nullable Object value, byte[] json, Type type) {
+        Object copy;
+        try {
+            copy = read(json, type);
+        } catch (Exception e) {
+            if (type == Object.class) {
+                // A reader may name the class, and then needs no trust in the one that the entry names.
+                return null;
+            }
+            String advice = value != null && value.getClass().getName().startsWith("org.springframework.http.")
+                    ? "Put the annotation on a method that returns the body"
+                    : "Use a record, or give the class a public constructor without arguments or one with @JsonCreator";
+            return "Jackson cannot read it back. " + advice + DETAIL + e;
+        }
+        String part = ValueDifference.find(value, copy, trusted);
+        return part == null
+                ? null
+                : part + " does not come back from JSON as it was. Give it a getter and a setter or @JsonProperty,"
+                        + " or mark it transient or @JsonIgnore if it need not be cached";
     }
 
     /** Jackson's name of a type, such as {@code java.util.List<shop.User>}. */

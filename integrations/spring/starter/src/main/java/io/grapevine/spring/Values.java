@@ -238,13 +238,24 @@ final class Values implements Codec<ValueWrapper> {
             return null;
         }
         if (bytes.length <= store.maxValueBytes()) {
-            return bytes;
+            return isWhole(value, bytes) ? bytes : null;
         }
         if (isTimeToLog(LOGGED_TOO_LONG)) {
             LOG.warn("{}{} is not cached, because its value has {} bytes; allowed: at most {} (grapevine.node.cache.max-value-bytes)", prefix, key, bytes.length,
                     store.maxValueBytes());
         }
         return null;
+    }
+
+    /** Whether a hit would equal the value. JSON silently leaves out a field that has no getter. */
+    private boolean isWhole(@Nullable Object value, byte[] bytes) {
+        String loss = format instanceof JsonFormat json ? json.findLoss(value, bytes, type) : null;
+        if (loss != null) {
+            String text = "a " + type() + " is not cached under " + prefix + ", because " + loss;
+            int detail = text.indexOf(JsonFormat.DETAIL);
+            OneTimeWarnings.warn(detail < 0 ? text : text.substring(0, detail), text);
+        }
+        return loss == null;
     }
 
     /** Removes an entry whose value cannot be read, or that belongs to another key, for one that is about to come. */
@@ -260,7 +271,11 @@ final class Values implements Codec<ValueWrapper> {
 
     @Override
     public byte[] encode(ValueWrapper value) throws Exception {
-        return format.write(value.get(), type);
+        byte[] bytes = format.write(value.get(), type);
+        if (!isWhole(value.get(), bytes)) {
+            throw new IllegalArgumentException("a " + type() + " cannot be stored whole");
+        }
+        return bytes;
     }
 
     @Override
