@@ -166,5 +166,20 @@
         <test>*Test</test>
       </properties>
     </profile>
+    <!-- The oldest version that the manual names, chosen as an application would. invoker.properties uses it. -->
+    <profile>
+      <id>oldest-vertx</id>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-stack-depchain</artifactId>
+            <version>5.1.0</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+    </profile>
   </profiles>
 </project>

@@ -35,9 +35,9 @@ public final class LibraryConflict {
 
     static StartException explain(String node, LinkageError e, String netty, String vertx) {
         String missing = String.valueOf(e.getMessage()).replace('.', '/');
-        if (vertx.matches("[234]\\..*")) {
-            // It also brings an older Netty.
-            return new StartException(node + ": Vert.x is " + vertx + " in this program; allowed: 5.2 or later, with the version of Netty that it brings (" + e + ")", e);
+        if (vertx.matches("([234]|5\\.0)\\..*")) {
+            // Before version 5, it also brings an older Netty.
+            return new StartException(node + ": Vert.x is " + vertx + " in this program; allowed: 5.1.0 or later, with the version of Netty that it brings (" + e + ")", e);
         }
         String advice = PROPERTIES.entrySet().stream().filter(one -> missing.contains(one.getKey())).findFirst()
                 .map(one -> "allowed: the version in Grapevine's pom.xml, or a later one. In Spring Boot set the property " + one.getValue())

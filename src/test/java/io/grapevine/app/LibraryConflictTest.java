@@ -27,7 +27,9 @@ final class LibraryConflictTest {
     @Test
     void saysWhichVertxIsNeeded() {
         assertThat(LibraryConflict.explain("shop-1", new NoClassDefFoundError("io/vertx/core/transport/Transport"), "4.1.135.Final", "4.5.22"))
-                .hasMessageStartingWith("shop-1: Vert.x is 4.5.22 in this program; allowed: 5.2 or later").hasMessageNotContaining("Spring");
+                .hasMessageStartingWith("shop-1: Vert.x is 4.5.22 in this program; allowed: 5.1.0 or later").hasMessageNotContaining("Spring");
+        assertThat(LibraryConflict.explain("shop-1", new NoClassDefFoundError("a/B"), "4.2.7.Final", "5.0.5"))
+                .hasMessageStartingWith("shop-1: Vert.x is 5.0.5 in this program; allowed: 5.1.0 or later");
     }
 
     @Test
