@@ -69,6 +69,7 @@ public final class StrongPart implements NodePart {
         this.config = config;
         this.loaded = config;
         this.settings = settings(config);
+        RaftLogging.turnOff();
     }
 
     private static StrongSettings settings(NodeConfig config) {
