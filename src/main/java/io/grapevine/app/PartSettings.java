@@ -61,7 +61,8 @@ public final class PartSettings {
         StrongConfig strong = config.effectiveStrong();
         boolean declaresPeers = Objects.requireNonNullElse(strong.initialNodes(), 1) > 1 || strong.voters().size() > 1;
         return new RosterSettings(forgetAfter == null ? RosterSettings.NEVER : forgetAfter.toNanos(),
-                declaresPeers && config.gossip().bootstrapExpect() == null, config.gossip().port() != 0);
+                declaresPeers && config.gossip().bootstrapExpect() == null, config.gossip().port() != 0,
+                config.http().whenStale() != WhenStale.REFUSE);
     }
 
     static EvictionMode eviction(CacheConfig config) {

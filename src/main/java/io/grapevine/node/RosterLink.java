@@ -40,10 +40,23 @@ final class RosterLink implements RosterHost {
 
     @Override
     public void onSeats(List<String> names) {
-        String listed = String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size())));
-        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
         parts.events.add(
-                new NodeEvent(NodeEvent.Level.INFO, "roster-changed", "members with a seat: " + listed + more));
+                new NodeEvent(NodeEvent.Level.INFO, "roster-changed", "members with a seat: " + listed(names)));
+    }
+
+    @Override
+    public void onReformed(List<String> lost) {
+        parts.events.add(new NodeEvent(
+                NodeEvent.Level.WARN,
+                "majority-reformed",
+                "the living members form the majority now, without " + listed(lost)
+                        + ". A generated name never returns after a crash. If those nodes still run behind a"
+                        + " partition, both sides count as fresh until it ends"));
+    }
+
+    private static String listed(List<String> names) {
+        String more = names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "";
+        return String.join(", ", names.subList(0, Math.min(MAX_NAMES, names.size()))) + more;
     }
 
     @Override

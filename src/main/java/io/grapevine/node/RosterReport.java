@@ -1,6 +1,7 @@
 package io.grapevine.node;
 
 import io.grapevine.protocol.MemberRecord;
+import io.grapevine.roster.Reformation;
 import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterSettings;
 import io.grapevine.roster.Row;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * One node's roster at one moment, as operators see it: who counts, who is absent, and what to do.
  *
  * @param rows the names that have a seat or may hold data, sorted
+ * @param reformsByItself whether a lost majority returns by a {@link Reformation}
  * @param retainedBytes the expired values that this node keeps because another one may have renewed them
  */
 public record RosterReport(
@@ -24,6 +26,7 @@ public record RosterReport(
         boolean isConnected,
         boolean hasMajority,
         boolean forgetsByItself,
+        boolean reformsByItself,
         long retainedBytes) {
 
     /** The most names that a sentence lists. */
@@ -41,6 +44,9 @@ public record RosterReport(
                 node.connected(),
                 node.roster().reachesMajority(),
                 node.settings().roster().forgetAfterNanos() != RosterSettings.NEVER,
+                node.settings().roster().reformsGeneratedNames()
+                        && Reformation.appliesTo(
+                                node.roster().rows(), node.members().living()),
                 node.map().expiry().retained().bytes());
     }
 
@@ -99,8 +105,13 @@ public record RosterReport(
             return null;
         }
         int more = names.size() - MAX_NAMED;
-        return "This node waits for " + String.join(", ", more > 0 ? names.subList(0, MAX_NAMED) : names)
-                + (more > 0 ? " and " + more + " more" : "")
+        String waiting = "This node waits for " + String.join(", ", more > 0 ? names.subList(0, MAX_NAMED) : names)
+                + (more > 0 ? " and " + more + " more" : "");
+        if (reformsByItself) {
+            return waiting + ". All names are generated, so the living members form the majority after "
+                    + Reformation.AFTER_NANOS / 1_000_000_000 + " s. No command is needed.";
+        }
+        return waiting
                 + ". Start what is down, or repair the network. If the majority is lost for good, keep this node running"
                 + " and run 'grapevine recover' on it (in a pod, with kubectl exec).";
     }

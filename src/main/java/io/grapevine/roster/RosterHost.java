@@ -25,6 +25,9 @@ public interface RosterHost {
     /** These names have the seats now. */
     void onSeats(List<String> names);
 
+    /** These generated names have lost their seats without a majority: {@link Reformation}. */
+    void onReformed(List<String> lost);
+
     /** The cluster has forgotten a member that may hold data. */
     void onForgotten(String name);
 }

@@ -45,6 +45,7 @@ public final class RosterKeeper {
     private final SeatPlanner planner;
     private final Handover handover;
     private final Absences absences;
+    private final Reformation reformation;
     private final FormerPeers formerPeers;
     private final RosterView view;
     private final long startedNanos;
@@ -77,6 +78,7 @@ public final class RosterKeeper {
         planner = new SeatPlanner(membership);
         handover = new Handover(membership, map, gossip, planner, host);
         absences = new Absences(membership, map.hlc(), settings.forgetAfterNanos());
+        reformation = new Reformation(membership, settings.reformsGeneratedNames());
         formerPeers = new FormerPeers(membership, map);
         view = new RosterView(membership, gossip, formerPeers);
         startedNanos = now.nanos();
@@ -269,8 +271,11 @@ public final class RosterKeeper {
             if (isJoined && roster().isFounded()) {
                 gossip.set(absences.observe(now, roster()));
                 planner.observe(now, roster());
+                reform(now);
                 coordinate(now);
             }
+        } else {
+            reformation.reset();
         }
         membership.rememberSeats(roster().seated().stream()
                 .filter(row -> !row.isForgotten())
@@ -307,6 +312,16 @@ public final class RosterKeeper {
                             startedNanos, peers -> roster().mayReturn(own, view.withSelf(peers::contains)))) {
                 gossip.set(roster().with(own.with(Run.RUNNING)));
             }
+        }
+    }
+
+    private void reform(Now now) {
+        List<String> lost = reformation.poll(now, roster(), view.reachesMajority());
+        if (!lost.isEmpty()) {
+            gossip.set(roster().with(lost.stream()
+                    .map(name -> roster().rowOrNew(name).with(Seat.OUT))
+                    .toList()));
+            host.onReformed(lost);
         }
     }
 

@@ -19,7 +19,8 @@
  * <li>Rosters merge as a whole, so whoever learns of a change also learns of all that its author knew.
  * </ol>
  *
- * <p>Timers only decide when a change is proposed. So does the choice of a coordinator: two of them are safe.
+ * <p>Timers only decide when a change is proposed. So does the choice of a coordinator: two of them are safe. The
+ * exception is a cluster of only generated names, which has a {@link io.grapevine.roster.Reformation}.
  *
  * <p>There is no Raft log here, because merged keys have to work without a leader and without disks. The price is that
  * a node without a disk forgets what it has reported ("Membership" in docs/CONCEPTS.md).

@@ -58,7 +58,10 @@ final class RosterOperationsTest {
     @Test
     void theConfigSaysWhetherPeersAreExpected() {
         assertThat(settings(NodeConfig.builder("a").initialNodes(1).voters("a")))
-                .isEqualTo(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), false, true));
+                .isEqualTo(new RosterSettings(RosterSettings.DEFAULT.forgetAfterNanos(), false, true, true));
+        assertThat(settings(NodeConfig.builder("a").http("127.0.0.1", 0).set("http.whenStale", "refuse"))
+                        .reformsGeneratedNames())
+                .isFalse();
         assertThat(settings(NodeConfig.builder("a").voters("a", "b", "c")).expectsPeers())
                 .isTrue();
         assertThat(settings(NodeConfig.builder("a").initialNodes(3).set("gossip.bootstrapExpect", 1))
