@@ -17,9 +17,6 @@ public final class PrefixRemoval extends Scan {
     /** The peers acknowledge more than one slice in this time, so the writes of other clients get their turn. */
     private static final long FULL_WINDOW_PAUSE_NANOS = 20_000_000;
 
-    /** Leaves the lock free for a third of the time. Some thread always needs it, for the peers' acknowledgements. */
-    private static final long MIN_PAUSE_NANOS = PAUSE_NANOS / 4;
-
     private final ByteKeyCache cache;
     private final int database;
     private final byte[] prefix;
@@ -64,7 +61,7 @@ public final class PrefixRemoval extends Scan {
     @Override
     public long pauseNanos() {
         boolean isWindowFull = WritePressure.of(cache.driver()).isWindowFull();
-        return Math.max(isWindowFull ? FULL_WINDOW_PAUSE_NANOS : MIN_PAUSE_NANOS, cache.writeDelayNanos());
+        return Math.max(isWindowFull ? FULL_WINDOW_PAUSE_NANOS : PAUSE_NANOS, cache.writeDelayNanos());
     }
 
     @Override
