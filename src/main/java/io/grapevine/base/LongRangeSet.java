@@ -305,6 +305,11 @@ public final class LongRangeSet {
         return rest;
     }
 
+    /** The numbers that are in both sets. */
+    public LongRangeSet intersect(LongRangeSet other) {
+        return minus(minus(other));
+    }
+
     /** The lowest {@code limit} numbers. */
     public LongRangeSet head(long limit) {
         LongRangeSet head = new LongRangeSet();

@@ -1,6 +1,7 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.LongRangeSet;
+import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -71,6 +72,30 @@ public final class DotView {
     /** The digest of the numbers from {@code first} to {@code last}, both included; 0 if none were seen. */
     public long rangeDigest(Origin origin, long first, long last) {
         return origins.orEmpty(origin).digest(first, last);
+    }
+
+    /**
+     * The digest of a range on a replica that has seen other numbers and lacks some entries, but has the rest as this
+     * replica does.
+     *
+     * @param otherSeen the numbers of the range that it has seen
+     * @param leftOut the numbers of the range that are live only here
+     */
+    public long rangeDigestAs(Origin origin, long first, long last, LongRangeSet otherSeen, LongRangeSet leftOut) {
+        return origins.orEmpty(origin).digestAs(first, last, otherSeen, leftOut);
+    }
+
+    /**
+     * A hash for each number, in order, over the content of its entry, its touch, and whether its deadline has passed.
+     * It is 0 only for a number without an entry.
+     */
+    public long[] fingerprints(Now now, Origin origin, LongRangeSet numbers) {
+        return origins.orEmpty(origin).fingerprints(now.nanos(), numbers);
+    }
+
+    /** Those of the given numbers that are {@linkplain OrMap.State#EXPIRED expired}. */
+    public LongRangeSet expired(Origin origin, LongRangeSet numbers) {
+        return origins.orEmpty(origin).expired(numbers);
     }
 
     /** All numbers seen of the origin. */

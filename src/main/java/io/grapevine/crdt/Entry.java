@@ -104,6 +104,11 @@ public sealed class Entry extends StoredEntry implements Version permits Touched
         return touch() != 0 && !HybridClock.isFirstTtl(touch());
     }
 
+    /** Whether another replica may need this entry after its expiry ({@link RetainedVersions}). */
+    public boolean mayHavePredecessor() {
+        return RetainedVersions.mayHavePredecessor(this, touch());
+    }
+
     /** When the TTL of this version of a value was set. A later touch of that value overrides it. */
     public long ttlSetAt(ValueId value) {
         return Ttl.of(this).setAt(value);

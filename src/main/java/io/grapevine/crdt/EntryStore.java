@@ -1,7 +1,9 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
+import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Now;
+import io.grapevine.base.Origin;
 import io.grapevine.base.SingleWriterCounter;
 import io.grapevine.base.ValueId;
 import io.grapevine.store.EntryCounts;
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryStore implements EntrySlots.Owner {
 
+    /** So many entries are {@linkplain Prefetch prefetched} together before they expire. That halves the time. */
+    private static final int EXPIRIES_PER_LOOK = 64;
+
     private final OriginStates origins;
     private final EntrySlots<Entry> slots;
     private final KeyIndex<Entry> keys;
@@ -40,8 +45,7 @@ final class EntryStore implements EntrySlots.Owner {
     /** The secondary indexes: {@link #order}, and those that optional parts have added. */
     private final List<LazyIndex> indexes = new ArrayList<>();
     private final ExpiryWheel<Entry> wheel;
-    private final ExpiredEntries expired = new ExpiredEntries();
-    private final RetainedVersions retained;
+    private final ExpiredEntries expired;
     private final EmptiedValues emptied = new EmptiedValues();
     private final RemovalLog removalLog = new RemovalLog();
     private final RemoteRemovals remoteRemovals = new RemoteRemovals();
@@ -56,6 +60,9 @@ final class EntryStore implements EntrySlots.Owner {
     /** Set once, before other threads get the map. Null if no key can be strong. */
     private @Nullable StrongDelegate strong;
     private long nowNanos;
+    /** Stops the JIT from removing reads that only bring memory into the processor's cache. */
+    @SuppressWarnings("unused")
+    private long prefetched;
 
     EntryStore(OriginStates origins, EntrySlots<Entry> slots) {
         this.origins = origins;
@@ -65,7 +72,7 @@ final class EntryStore implements EntrySlots.Owner {
         order = new KeyOrders(keys, overlay.index());
         indexes.add(order);
         wheel = new ExpiryWheel<>(slots);
-        retained = new RetainedVersions(origins, slots, values);
+        expired = new ExpiredEntries(origins, slots, values);
         counts = new EntryCounts(keys);
         victims = new VictimSampler<>(slots, keys, overlay.index(), wheel, uses, pinned, removalLog::look);
         observers = new MapObservers(new SiblingEvents(keys, values));
@@ -96,8 +103,8 @@ final class EntryStore implements EntrySlots.Owner {
         return removalLog;
     }
 
-    RetainedVersions retained() {
-        return retained;
+    ExpiredEntries expired() {
+        return expired;
     }
 
     /** How many entries there are of each sort. */
@@ -151,6 +158,9 @@ final class EntryStore implements EntrySlots.Owner {
         StoredOrigin origin = slots.origin(to);
         if (origin != null) {
             origin.live().move(slots.number(to), to);
+        }
+        if (expired.stored().onMoved(from, to)) {
+            return;
         }
         wheel.onMoved(to);
         if (!slots.hasEnded(to) && !(origin == null ? overlay.index() : keys).replace(from, to)) {
@@ -316,7 +326,7 @@ final class EntryStore implements EntrySlots.Owner {
     void markDead(Now now, Entry entry, RemovalCause cause, @Nullable Dot by) {
         origins.markDead(entry);
         if (entry.hasEnded()) {
-            retained.onEnded(entry);
+            expired.remove(entry);
             if (cause == RemovalCause.REMOVED) {
                 // A replica that has renewed the value may change it again.
                 onEnded(entry, cause, null);
@@ -362,7 +372,7 @@ final class EntryStore implements EntrySlots.Owner {
             origins.markSeen(lapse.dot());
             all.add(lapse.dot());
             if (copyObserver != null) {
-                copyObserver.onLapsedRemoved(key.hash(), lapse.typeLetter, lapse.origin, lapse.timestamp);
+                copyObserver.onLapsedRemoved(key.hash(), lapse.typeLetter(), lapse.dot().origin(), lapse.timestamp());
             }
         }
         for (Entry entry : expiredOf(key)) {
@@ -374,9 +384,7 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** The entries of a key that have expired, and are still kept. */
     List<Entry> expiredOf(Key key) {
-        List<Entry> hidden = retained.of(key);
-        hidden.addAll(expired.of(key));
-        return hidden;
+        return expired.of(key);
     }
 
     record ExpiredValue(ValueId id, Ttl ttl) {}
@@ -388,8 +396,8 @@ final class EntryStore implements EntrySlots.Owner {
             found.add(new ExpiredValue(values.idOf(entry), Ttl.of(entry).until(now.nanos())));
         }
         for (LapseRecords.Lapse lapse : origins.lapsed().records().of(key.hash())) {
-            Ttl ttl = new Ttl(lapse.timestamp, lapse.touch, now.nanos());
-            found.add(new ExpiredValue(ValueId.ofPut(lapse.timestamp, lapse.origin), ttl));
+            Ttl ttl = new Ttl(lapse.timestamp(), lapse.touch(), now.nanos());
+            found.add(new ExpiredValue(ValueId.ofPut(lapse.timestamp(), lapse.dot().origin()), ttl));
         }
         return found;
     }
@@ -398,13 +406,13 @@ final class EntryStore implements EntrySlots.Owner {
     Stream<ValueId> expiredIds(Key key) {
         Stream<ValueId> lapsed = origins.lapsed().records().of(key.hash()).stream()
                 .map(lapse -> new ValueId(
-                        List.of(lapse.began), 0, lapse.isExclusive, 0, List.of(), lapse.began, lapse.began));
+                        List.of(lapse.began()), 0, lapse.isExclusive(), 0, List.of(), lapse.began(), lapse.began()));
         return Stream.concat(expiredOf(key).stream().map(values::idOf), lapsed);
     }
 
     /** Whether entries of a key with this hash have expired, and their dots are not dead yet. */
     boolean hasExpired(long keyHash) {
-        return expired.has(keyHash) || retained.has(keyHash) || origins.lapsed().records().has(keyHash);
+        return expired.has(keyHash) || origins.lapsed().records().has(keyHash);
     }
 
     /** @param keepsDot whether the entry stays in the digest tree, and so in its slot */
@@ -515,23 +523,35 @@ final class EntryStore implements EntrySlots.Owner {
 
     /** See {@link MapExpiry#advance}. */
     int expire(Now now, int limit) {
-        for (int i = 0; i < limit; i++) {
-            Entry kept = expired.poll(now, counts.weightBytes());
-            if (kept == null) {
-                break;
-            }
-            retained.addOrLapse(kept);
-        }
-        retained.evict(counts.weightBytes(), limit);
+        int count = expired.trim(now, counts.weightBytes(), limit);
+        expired.retained().evict(counts.weightBytes(), limit);
         trimEmptied(now, limit);
-        return wheel.advance(now.nanos(), limit, entry -> {
-            if (entry.isLocal()) {
-                dropLocal(entry);
-                removalLog.died(now, entry.keyHash(), null, RemovalCause.EXPIRED, null);
-            } else {
-                expire(now, entry);
+        for (int left = limit; left > 0; left -= EXPIRIES_PER_LOOK) {
+            int steps = Math.min(left, EXPIRIES_PER_LOOK);
+            if (!Deadlines.isDue(now.nanos(), wheel.nextNanos())) {
+                // The wheel still has to move to the present.
+                return count + wheel.advance(now.nanos(), 1, entry -> onDue(now, entry));
             }
-        });
+            long[] hashes = wheel.peekDue(now.nanos(), steps);
+            prefetched = keys.look(hashes, new int[hashes.length]) + expired.stored().look(hashes)
+                    + removalLog.look(hashes);
+            count += wheel.advance(now.nanos(), steps, entry -> onDue(now, entry));
+        }
+        return count;
+    }
+
+    private void onDue(Now now, Entry entry) {
+        if (entry.isLocal()) {
+            dropLocal(entry);
+            removalLog.died(now, entry.keyHash(), null, RemovalCause.EXPIRED, null);
+        } else {
+            expire(now, entry);
+        }
+    }
+
+    /** Loads expired entries into the processor's cache, before they are freed. */
+    void prefetchExpired(Origin origin, LongRangeSet numbers) {
+        prefetched = expired.stored().look(origins.orEmpty(origin).slotsOf(numbers));
     }
 
     private void trimEmptied(Now now, int limit) {
@@ -546,6 +566,11 @@ final class EntryStore implements EntrySlots.Owner {
                 copies.forEach(copy -> markDead(now, copy, RemovalCause.EXPIRED, null));
             }
         }
+    }
+
+    /** When the wheel next has work. */
+    long nextDeadlineNanos() {
+        return wheel.nextNanos();
     }
 
     long nextExpiryNanos() {

@@ -2,63 +2,48 @@ package io.grapevine.crdt;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
-import io.grapevine.base.OpenAddressingIndex;
+import io.grapevine.store.EntrySlots;
+import io.grapevine.store.ExpiredSlots;
 import io.grapevine.store.block.Key;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps entries for a while after their ttl has run out. Clients do not see them, but their dots are not dead yet: another node may have touched an entry, and
- * the touch has not arrived ("Expiry" in package-info.java).
+ * The entries whose TTL has run out, and whose dots are not dead yet, because another replica may have renewed them
+ * ("Expiry" in package-info.java). Clients do not see them, but the digest counts them as unchanged.
  *
- * <p>They take at most an eighth of what the live entries weigh. Past that, the first ones leave early. They are then {@linkplain RetainedVersions retained}, or
- * their dots {@linkplain LapsedDots lapse}, so neither limit can end a renewed entry: keeping it only saves fetching it again.
+ * <p>They wait in a queue until the other replicas have confirmed their expiry. If that takes too long or too much
+ * memory, the oldest ones are {@linkplain RetainedVersions retained}, or their dots {@linkplain LapsedDots lapse}. So
+ * neither limit can end a renewed entry. For the writing thread.
  */
 final class ExpiredEntries {
 
-    /** How long an expired entry stays in memory, so that a late touch need not fetch it again. */
+    /** How long an expired entry waits in the queue. */
     static final long KEPT_NANOS = 15_000_000_000L;
-    /** They may always take as much as this. */
+    /** The queue may always take as much as this. */
     private static final long FREE_BYTES = 256 << 10;
-    /** Expired entries take this part of what the live ones weigh, or 256 KiB. Past it, the dots of the first ones lapse early. */
+    /** The queue may also take this part of what the live entries weigh. */
     private static final int SHARE = 8;
-    /** What it takes to keep an entry here: a {@link KeptEntry}, and its places in the queue and the index. */
-    private static final int KEPT_ENTRY_BYTES = 72;
 
-    /** Names an entry that stays in its slot. A copy of it would take as much memory again. */
-    private static final class KeptEntry {
-        final OriginState origin;
-        final long number;
-        final int stamp;
-        final long keyHash;
-        final int weightBytes;
-        final long sinceNanos;
-        /** The entry that expired before this one and has a key with the same hash; null if there is none. */
-        @Nullable KeptEntry older;
+    private final OriginStates origins;
+    private final EntrySlots<Entry> slots;
+    private final ValueOrder values;
+    private final ExpiredSlots<Entry> stored;
+    private final RetainedVersions retained;
+    private long queuedBytes;
+    private long cacheBytes;
 
-        KeptEntry(Entry entry, long sinceNanos, @Nullable KeptEntry older) {
-            origin = entry.originState();
-            number = entry.number();
-            stamp = entry.stamp();
-            keyHash = entry.keyHash();
-            weightBytes = entry.weightBytes() + KEPT_ENTRY_BYTES;
-            this.sinceNanos = sinceNanos;
-            this.older = older;
-        }
-
-        /** The entry; null if a touch has made it live again, or something else has ended its dot. */
-        @Nullable Entry find() {
-            Entry entry = origin.entry(number);
-            return entry != null && entry.stamp() == stamp ? entry : null;
-        }
+    ExpiredEntries(OriginStates origins, EntrySlots<Entry> slots, ValueOrder values) {
+        this.origins = origins;
+        this.slots = slots;
+        this.values = values;
+        stored = new ExpiredSlots<>(slots);
+        retained = new RetainedVersions(origins, values, this::lapse);
     }
 
-    private final ArrayDeque<KeptEntry> entries = new ArrayDeque<>();
-    /** The last one of each key. */
-    private final OpenAddressingIndex<Long, KeptEntry> byKeyHash = new OpenAddressingIndex<>(kept -> kept.keyHash);
-    private long weightBytes;
+    /** See {@link MapExpiry#allowUnusedMemory}. */
+    void allowUnusedMemory(long maxBytes) {
+        cacheBytes = maxBytes;
+    }
 
     /** Whether an entry is to be kept. Clients can touch values only, and none without elements. */
     boolean accepts(Entry entry) {
@@ -66,69 +51,77 @@ final class ExpiredEntries {
     }
 
     void add(Now now, Entry entry) {
-        // From the deadline, so that a node that was paused frees the entry when the others do.
-        KeptEntry kept = new KeptEntry(entry, Deadlines.earlier(now.nanos(), entry.deadlineNanos()), byKeyHash.get(entry.keyHash()));
-        byKeyHash.put(kept);
-        entries.add(kept);
-        weightBytes += kept.weightBytes;
+        stored.add(entry, now.nanos());
+        queuedBytes += entry.weightBytes();
+    }
+
+    /** Forgets an entry whose dot is about to die or to be renewed. The caller frees its slot. */
+    void remove(Entry entry) {
+        if (stored.remove(entry)) {
+            queuedBytes -= entry.weightBytes();
+        } else {
+            retained.remove(entry);
+        }
+    }
+
+    /** Frees an entry, and lets its dot lapse. */
+    void lapse(Entry entry) {
+        remove(entry);
+        origins.lapsed().add(entry, values);
+        slots.free(entry);
+    }
+
+    /** Moves an entry from the queue to the retained ones, unless it is there already. */
+    void retain(Entry entry) {
+        if (stored.dequeue(entry)) {
+            queuedBytes -= entry.weightBytes();
+            retained.add(entry);
+        }
+    }
+
+    /** Takes at most {@code limit} entries out of the queue that are past its limits. Returns how many. */
+    int trim(Now now, long liveBytes, int limit) {
+        int done = 0;
+        while (done < limit && (isOverLimit(liveBytes) || Deadlines.isDue(now.nanos(), nextNanos()))) {
+            Entry oldest = stored.oldest();
+            if (oldest == null) {
+                break;
+            } else if (origins.lapsed().isEnabled() && oldest.mayHavePredecessor()) {
+                retain(oldest);
+            } else {
+                lapse(oldest);
+            }
+            done++;
+        }
+        return done;
+    }
+
+    boolean isOverLimit(long liveBytes) {
+        long unusedBytes = cacheBytes - liveBytes - retained.bytes();
+        return queuedBytes > Math.max(Math.max(FREE_BYTES, liveBytes / SHARE), unusedBytes);
+    }
+
+    /** When the oldest entry has waited long enough. */
+    long nextNanos() {
+        long oldestNanos = stored.oldestNanos();
+        return oldestNanos == Deadlines.NEVER ? oldestNanos : oldestNanos + KEPT_NANOS;
     }
 
     /** Whether there are entries of a key with this hash. */
     boolean has(long keyHash) {
-        return byKeyHash.size() > 0 && byKeyHash.get(keyHash) != null;
+        return stored.has(keyHash);
     }
 
     /** The entries of a client's key. */
     List<Entry> of(Key key) {
-        KeptEntry kept = byKeyHash.size() == 0 ? null : byKeyHash.get(key.hash());
-        if (kept == null) {
-            return List.of();
-        }
-        List<Entry> found = new ArrayList<>();
-        for (; kept != null; kept = kept.older) {
-            Entry entry = kept.find();
-            if (entry != null && entry.isShownAs(key.bytes())) {
-                found.add(entry);
-            }
-        }
-        return found;
+        return stored.findAll(key.hash(), entry -> entry.isShownAs(key.bytes()));
     }
 
-    /** Removes the next entry that need not be kept any longer, and returns it if it still has its dot. Null if there is none. */
-    @Nullable Entry poll(Now now, long liveBytes) {
-        while (true) {
-            KeptEntry first = entries.peek();
-            if (first == null || !Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)
-                    && weightBytes <= Math.max(FREE_BYTES, liveBytes / SHARE)) {
-                return null;
-            }
-            entries.remove();
-            weightBytes -= first.weightBytes;
-            forget(first);
-            Entry entry = first.find();
-            if (entry != null) {
-                return entry;
-            }
-        }
+    ExpiredSlots<Entry> stored() {
+        return stored;
     }
 
-    /** @param first the oldest of all, and so the last one in the list of its key */
-    private void forget(KeptEntry first) {
-        KeptEntry kept = byKeyHash.get(first.keyHash);
-        if (kept == first) {
-            byKeyHash.removeValue(first);
-        }
-        while (kept != null && kept.older != first) {
-            kept = kept.older;
-        }
-        if (kept != null) {
-            kept.older = null;
-        }
-    }
-
-    /** When {@link #poll} has an entry again, if none are added. */
-    long nextNanos() {
-        KeptEntry first = entries.peek();
-        return first == null ? Deadlines.NEVER : first.sinceNanos + KEPT_NANOS;
+    RetainedVersions retained() {
+        return retained;
     }
 }

@@ -3,12 +3,12 @@ package io.grapevine.crdt;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.base.SingleWriterCounter;
-import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
  * The dots whose entries have expired on this replica and were freed, but may have been renewed on another
- * ("Expiry" in package-info.java).
+ * that could not be asked ("Expiry" in package-info.java).
  *
  * <p>A lapsed dot is unknown, not dead: it ends nothing on other replicas, and anti-entropy repair fetches the entry from
  * any that still has it. A dot leaves this set when it is seen again, live or dead. If it stays in the set for a whole
@@ -52,8 +52,12 @@ public final class LapsedDots {
     // ---- touches, which have to outlive this process
 
     /** The last touches of expired entries whose dots are unknown, for a snapshot or a new peer. */
-    public List<ExpiredTouch> touches() {
-        return records.touches(dot -> !isEnabled || origins.state(dot) != OrMap.State.UNKNOWN);
+    public TouchScan touches() {
+        return new TouchScan(records, dot -> !isEnabled || origins.state(dot) != OrMap.State.UNKNOWN);
+    }
+
+    public boolean hasTouches() {
+        return !records.isEmpty();
     }
 
     /**
@@ -83,12 +87,14 @@ public final class LapsedDots {
      * Marks dots of a completed round dead.
      *
      * @param isHeld selects the dots that stay lapsed, because a replica outside the round may have them
+     * @param died gets the others
      * @return how many dots were processed; fewer than {@code limit} if none are left
      */
-    public int settle(Predicate<Dot> isHeld, int limit) {
+    public int settle(Predicate<Dot> isHeld, Consumer<Dot> died, int limit) {
         int done = stages.settle(isHeld, dot -> {
             records.remove(dot);
             origins.markSeen(dot);
+            died.accept(dot);
         }, limit);
         publishCount();
         return done;
@@ -106,7 +112,22 @@ public final class LapsedDots {
 
     /** Whether the entry of this dot has expired here, in its snapshot, or on a replica that has told it so. */
     public boolean hasExpired(Dot dot) {
-        return contains(dot) || records.touch(dot) >= 0 || expiredWhileDown.contains(dot);
+        return wasFreed(dot) || records.touch(dot) >= 0;
+    }
+
+    /** Whether this replica has had the entry of an unknown dot, and it has expired here or in the snapshot. */
+    public boolean wasFreed(Dot dot) {
+        return contains(dot) || expiredWhileDown.contains(dot);
+    }
+
+    /** Those of the given unknown numbers whose entries {@linkplain #wasFreed were freed}. */
+    public LongRangeSet freed(Origin origin, LongRangeSet numbers) {
+        if (numbers.isEmpty()) {
+            return new LongRangeSet();
+        }
+        LongRangeSet freed = stages.within(origin, numbers.first(0), numbers.highest());
+        freed.addAll(expiredWhileDown.within(origin, numbers.first(0), numbers.highest()));
+        return freed.intersect(numbers);
     }
 
     /** The last touch of a dot whose entry has expired and was freed; -1 if there is no record of it. */

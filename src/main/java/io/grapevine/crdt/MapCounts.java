@@ -28,6 +28,11 @@ public final class MapCounts {
         return store.counts().weightBytes();
     }
 
+    /** As {@link io.grapevine.store.EntrySlots#visitCount}. For the writing thread. */
+    public long visits() {
+        return store.slots().visitCount();
+    }
+
     /** The part of {@link #liveBytes} that is in messages. */
     public long messageBytes() {
         return store.counts().messageBytes();

@@ -1,9 +1,12 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.store.ExpiredSlots;
 import io.grapevine.store.block.Key;
+import org.jspecify.annotations.Nullable;
 
-/** Ends the entries whose ttl has run out. For the writing thread, apart from {@link #whyAbsent}. */
+/** Ends the entries whose ttl has run out. For the writing thread, except where noted. */
 public final class MapExpiry {
 
     /** Why a key is absent. */
@@ -13,17 +16,43 @@ public final class MapExpiry {
         EXPIRED
     }
 
+    /** What a {@linkplain #confirm confirmation} has done to a dot. */
+    public enum Outcome {
+        DEAD,
+        LAPSED,
+        UNCHANGED
+    }
+
+    /** What the replicas that cannot be asked may have renewed. */
+    public interface AbsentReplicas {
+
+        boolean mayHave(Dot dot);
+
+        /** Whether one of them may have a version of a value whose first write has this timestamp. */
+        boolean mayHaveValue(long firstWrite);
+    }
+
+    /** {@link #makeRoom} looks at the memory again after this many steps of the wheel. */
+    private static final int STEPS_PER_LOOK = 32;
+    /** It returns after this many, unless the map is past its hard limit. */
+    private static final int MAX_STEPS_FOR_ROOM = 256;
+
     private final EntryStore entries;
     private final OriginStates origins;
+    private final ExpiredEntries expired;
+    private volatile boolean isMakingRoom;
 
     MapExpiry(EntryStore entries, OriginStates origins) {
         this.entries = entries;
         this.origins = origins;
+        expired = entries.expired();
     }
 
+    // ---- deadlines
+
     /**
-     * Processes at most {@code limit} entries of the expiry wheel: removes those that have expired, and moves others
-     * closer to their deadline. Returns how many were removed.
+     * Hides the entries that have expired, and frees those that have waited too long for a confirmation. Each of the
+     * two takes at most {@code limit} steps. Returns how many entries were hidden or freed.
      */
     public int advance(Now now, int limit) {
         entries.setNow(now);
@@ -32,23 +61,41 @@ public final class MapExpiry {
 
     /** When {@link #advance} next has work: at most 17 ms after the next deadline; Long.MAX_VALUE if there is none. */
     public long nextNanos() {
-        return retained().mustEvict(entries.counts().weightBytes()) ? entries.nowNanos() : entries.nextExpiryNanos();
+        long liveBytes = entries.counts().weightBytes();
+        return retained().mustEvict(liveBytes) || expired.isOverLimit(liveBytes)
+                ? entries.nowNanos()
+                : entries.nextExpiryNanos();
     }
 
-    /** The expired entries that other replicas may still need. */
-    public RetainedVersions retained() {
-        return entries.retained();
-    }
-
-    /** Frees an expired entry whose dot has lapsed on a peer, which would otherwise fetch it in every exchange. */
-    public void onLapsedAtPeer(Dot dot) {
-        Entry entry = origins.entry(dot);
-        if (entry != null && !entry.isLive() && origins.lapsed().isEnabled()) {
-            retained().lapseEarly(entry);
+    /**
+     * Hides entries that are past their deadlines but still count as live, until the map is within its limit.
+     *
+     * @return whether the map is still too large and there may be more such entries, so that nothing may be evicted yet
+     */
+    public boolean makeRoom(Now now, long maxBytes, long hardLimitBytes) {
+        int steps = 0;
+        while (mayFindRoom(now, maxBytes)
+                && (steps < MAX_STEPS_FOR_ROOM || entries.counts().weightBytes() > hardLimitBytes)) {
+            advance(now, STEPS_PER_LOOK);
+            steps += STEPS_PER_LOOK;
         }
+        boolean isUnfinished = steps > 0 && mayFindRoom(now, maxBytes);
+        if (isMakingRoom != isUnfinished) {
+            isMakingRoom = isUnfinished;
+        }
+        return isUnfinished;
     }
 
-    /** Tells why {@link OrMap#get} returns nothing for this key, as far as this node remembers. */
+    /** The last result of {@link #makeRoom}. Thread-safe. */
+    public boolean isMakingRoom() {
+        return isMakingRoom;
+    }
+
+    private boolean mayFindRoom(Now now, long maxBytes) {
+        return entries.counts().weightBytes() > maxBytes && Deadlines.isDue(now.nanos(), entries.nextDeadlineNanos());
+    }
+
+    /** Tells why {@link OrMap#get} returns nothing for this key, as far as this node remembers. Thread-safe. */
     public Gone whyAbsent(Key key, long nowNanos) {
         Entry local = entries.overlay().find(key);
         Entry entry = entries.keys().find(key);
@@ -57,5 +104,78 @@ public final class MapExpiry {
                 : local != null && local.isExpired(nowNanos)
                         || entries.removalLog().hasExpired(key.hash());
         return passed ? Gone.EXPIRED : Gone.NEVER_SEEN_OR_FORGOTTEN;
+    }
+
+    // ---- confirmation
+
+    /**
+     * Lets the entries that wait for a confirmation use the memory that the live ones leave free.
+     *
+     * @param maxBytes {@code cache.maxBytes}; 0 if no confirmation is to be expected
+     */
+    public void allowUnusedMemory(long maxBytes) {
+        expired.allowUnusedMemory(maxBytes);
+    }
+
+    /** The queue of the entries that wait for a confirmation. Callers may only scan it. */
+    public ExpiredSlots<Entry> unconfirmed() {
+        return expired.stored();
+    }
+
+    /** The expired entries that other replicas may still need. */
+    public RetainedVersions retained() {
+        return expired.retained();
+    }
+
+    /**
+     * Frees an expired entry that no present replica can renew any more, unless another replica may need it.
+     *
+     * @param isStoredEverywhere whether each present replica has the entry, expired and with the same touch. If not,
+     *     the others have freed it, or have found it expired in a snapshot
+     */
+    public Outcome confirm(Now now, Dot dot, boolean isStoredEverywhere, AbsentReplicas absent) {
+        Entry entry = origins.entry(dot);
+        if (entry == null || !entry.hasEnded()) {
+            return Outcome.UNCHANGED;
+        }
+        if (entry.mayHavePredecessor()
+                && (!isStoredEverywhere || absent.mayHaveValue(retained().firstWrite(entry)))) {
+            expired.retain(entry);
+            return Outcome.UNCHANGED;
+        }
+        if (absent.mayHave(dot)) {
+            expired.lapse(entry);
+            return Outcome.LAPSED;
+        }
+        entries.markDead(now, entry, RemovalCause.EXPIRED, null);
+        return Outcome.DEAD;
+    }
+
+    /** A peer has confirmed the expiry of a dot with all replicas. The dot dies, if it has expired here too. */
+    public void onConfirmedAtPeer(Now now, Dot dot) {
+        Entry entry = expiredEntry(now, dot);
+        if (entry != null) {
+            entries.markDead(now, entry, RemovalCause.EXPIRED, null);
+        } else if (origins.state(dot) == OrMap.State.UNKNOWN && origins.lapsed().wasFreed(dot)) {
+            origins.markSeen(dot);
+        }
+    }
+
+    /** Frees an expired entry whose dot has lapsed on a peer, so that the digests of both agree again. */
+    public void onLapsedAtPeer(Now now, Dot dot) {
+        Entry entry = expiredEntry(now, dot);
+        if (entry != null && origins.lapsed().isEnabled()) {
+            expired.lapse(entry);
+        }
+    }
+
+    /** The entry of a dot if its deadline has passed, even if the wheel has not reached it yet. */
+    private @Nullable Entry expiredEntry(Now now, Dot dot) {
+        entries.setNow(now);
+        Entry entry = origins.entry(dot);
+        if (entry == null || entry.hasEnded()) {
+            return entry;
+        }
+        return entries.unexpired(now, entry) == null ? origins.entry(dot) : null;
     }
 }

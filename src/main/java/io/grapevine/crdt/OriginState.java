@@ -1,5 +1,7 @@
 package io.grapevine.crdt;
 
+import io.grapevine.base.ContentHash;
+import io.grapevine.base.Deadlines;
 import io.grapevine.base.KeyedHash;
 import io.grapevine.base.LargeValue;
 import io.grapevine.base.LongRangeSet;
@@ -88,6 +90,56 @@ final class OriginState extends StoredOrigin {
             return --left[0] > 0;
         });
         return numbers;
+    }
+
+    /** The slots of these numbers, in order; {@link Pages#NONE} for a number without an entry. */
+    int[] slotsOf(LongRangeSet numbers) {
+        int[] found = new int[Math.toIntExact(numbers.size())];
+        slots.countVisits(found.length);
+        int index = 0;
+        for (int run = 0; run < numbers.rangeCount(); run++) {
+            for (long number = numbers.first(run); number <= numbers.last(run); number++) {
+                found[index++] = live().get(number);
+            }
+        }
+        return found;
+    }
+
+    /** See {@link DotView#fingerprints}. */
+    long[] fingerprints(long nowNanos, LongRangeSet numbers) {
+        int[] found = slotsOf(numbers);
+        long[] prints = new long[found.length];
+        // In a loop of its own, no read has to wait for that of another slot.
+        for (int i = 0; i < found.length; i++) {
+            prints[i] = found[i] == Pages.NONE ? 0 : slots.contentHash(found[i]);
+        }
+        for (int i = 0; i < found.length; i++) {
+            if (found[i] != Pages.NONE) {
+                boolean isExpired = Deadlines.isDue(nowNanos, slots.deadlineNanos(found[i]));
+                prints[i] = ContentHash.of(prints[i], slots.touch(found[i]), isExpired ? 1 : 0) | 1;
+            }
+        }
+        return prints;
+    }
+
+    /** See {@link DotView#expired}. */
+    LongRangeSet expired(LongRangeSet numbers) {
+        LongRangeSet expired = new LongRangeSet();
+        numbers.forEach(number -> {
+            if (state(number) == OrMap.State.EXPIRED) {
+                expired.add(number);
+            }
+        });
+        return expired;
+    }
+
+    /** See {@link DotView#rangeDigestAs}. */
+    long digestAs(long first, long last, LongRangeSet otherSeen, LongRangeSet leftOut) {
+        long digest = live().sum(first, last);
+        for (int slot : slotsOf(leftOut)) {
+            digest -= slots.digest(slot);
+        }
+        return digest + seen.sumOf(otherSeen);
     }
 
     @Override

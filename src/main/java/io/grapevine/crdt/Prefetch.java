@@ -1,6 +1,8 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.LargeValue;
+import io.grapevine.base.LongRangeSet;
+import io.grapevine.base.Origin;
 import io.grapevine.store.DigestTree;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,11 @@ public final class Prefetch {
     /** Loads what changes in the digests and elsewhere when these entries are replaced. For the writing thread. */
     public long digests(long[] keyHashes, int[] found) {
         return store.removalLog().look(keyHashes) + DigestTree.look(store.slots(), found);
+    }
+
+    /** Loads expired entries that are about to be freed. For the writing thread. */
+    public void expired(Origin origin, LongRangeSet numbers) {
+        store.prefetchExpired(origin, numbers);
     }
 
     /** The large value at a place, or another one, or null. Only to prefetch parts of it. Thread-safe. */

@@ -1,17 +1,12 @@
 package io.grapevine.crdt;
 
 import io.grapevine.base.LongRangeSet;
-import io.grapevine.base.OpenAddressingIndex;
 import io.grapevine.base.Origin;
 import io.grapevine.base.SingleWriterCounter;
-import io.grapevine.store.EntrySlots;
 import io.grapevine.store.block.EntryKind;
-import io.grapevine.store.block.Key;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Expired entries that stay hidden in their slots, because they took their TTL from a version that another replica may have renewed
@@ -27,31 +22,23 @@ public final class RetainedVersions {
 
     /** These entries may take this part of {@code cache.maxBytes} in addition to what the live ones leave free. */
     private static final int RESERVED_SHARE = 8;
-    /** What an entry takes here: a {@link Link}, its place in the index, and its number in a stage. */
-    private static final int LINK_BYTES = 96;
-
-    /** One of the entries whose keys have the same hash. */
-    private record Link(long keyHash, Dot dot, @Nullable Link next) {
-
-        @Nullable Link without(Dot removed) {
-            return dot.equals(removed) ? next : new Link(keyHash, dot, Objects.requireNonNull(next).without(removed));
-        }
-    }
+    /** What an entry takes here: its number in a stage. */
+    private static final int STAGE_BYTES = 32;
 
     private final OriginStates origins;
-    private final EntrySlots<Entry> slots;
     private final RoundStages stages = new RoundStages();
-    private final OpenAddressingIndex<Long, Link> byKeyHash = new OpenAddressingIndex<>(Link::keyHash);
+    private final Consumer<Entry> lapse;
     private final SingleWriterCounter bytes = new SingleWriterCounter();
     private final ValueOrder values;
     private volatile long maxBytes = Long.MAX_VALUE;
     private boolean evicts;
     private long evictedCount;
 
-    RetainedVersions(OriginStates origins, EntrySlots<Entry> slots, ValueOrder values) {
+    /** @param lapse frees an entry, and lets its dot lapse */
+    RetainedVersions(OriginStates origins, ValueOrder values, Consumer<Entry> lapse) {
         this.values = values;
         this.origins = origins;
-        this.slots = slots;
+        this.lapse = lapse;
     }
 
     /**
@@ -101,10 +88,12 @@ public final class RetainedVersions {
      * Releases the entries of a completed round.
      *
      * @param isHeld tells by the timestamp of a value's first write whether a replica outside the round may have a version of it
+     * @param released gets the dots that have lapsed
      * @return how many entries were processed; fewer than {@code limit} if none are left
      */
-    public int settle(LongPredicate isHeld, int limit) {
-        return stages.settle(dot -> isHeld.test(firstWrite(entry(dot))), this::release, limit);
+    public int settle(LongPredicate isHeld, Consumer<Dot> released, int limit) {
+        Consumer<Dot> release = this::release;
+        return stages.settle(dot -> isHeld.test(firstWrite(entry(dot))), release.andThen(released), limit);
     }
 
     // ---- for the map
@@ -115,28 +104,20 @@ public final class RetainedVersions {
         return mayBeEdit ? touch != 0 : Ttl.isInherited(entry.timestamp(), touch);
     }
 
-    /** Takes over an expired entry, or lets it lapse if no replica can need it. */
-    void addOrLapse(Entry expired) {
-        if (!origins.lapsed().isEnabled() || !mayHavePredecessor(expired, expired.touch())) {
-            lapse(expired);
-            return;
-        }
+    void add(Entry expired) {
         stages.add(expired.dot());
-        byKeyHash.put(new Link(expired.keyHash(), expired.dot(), byKeyHash.get(expired.keyHash())));
-        bytes.add(expired.weightBytes() + LINK_BYTES);
+        bytes.add(expired.weightBytes() + STAGE_BYTES);
     }
 
-    /** Lets an expired entry lapse, whether or not it is retained yet. */
-    void lapseEarly(Entry expired) {
-        onEnded(expired);
-        lapse(expired);
-    }
-
-    /** The dot of an expired entry has died, or is about to be renewed. */
-    void onEnded(Entry expired) {
+    /** The dot of an expired entry has died, or is about to be renewed or to lapse. */
+    void remove(Entry expired) {
         if (bytes() > 0 && stages.remove(expired.dot())) {
-            unlink(expired);
+            bytes.add(-(expired.weightBytes() + STAGE_BYTES));
         }
+    }
+
+    boolean contains(Dot dot) {
+        return stages.contains(dot);
     }
 
     boolean mustEvict(long liveBytes) {
@@ -153,46 +134,18 @@ public final class RetainedVersions {
         }
     }
 
-    boolean has(long keyHash) {
-        return byKeyHash.size() > 0 && byKeyHash.get(keyHash) != null;
-    }
-
-    /** The entries of a client's key. */
-    List<Entry> of(Key key) {
-        List<Entry> found = new ArrayList<>(0);
-        for (Link link = byKeyHash.get(key.hash()); link != null; link = link.next) {
-            Entry entry = entry(link.dot);
-            if (entry.isShownAs(key.bytes())) {
-                found.add(entry);
-            }
-        }
-        return found;
+    /** A put that has kept a TTL counts from when that TTL was set. */
+    long firstWrite(Entry entry) {
+        return Math.min(values.idOf(entry).firstCreated(), entry.touch());
     }
 
     // ---- steps
 
-    /** A put that has kept a TTL counts from when that TTL was set. */
-    private long firstWrite(Entry entry) {
-        return Math.min(values.idOf(entry).firstCreated(), entry.touch());
-    }
-
+    /** @param dot one that has just left its stage */
     private void release(Dot dot) {
         Entry entry = entry(dot);
-        unlink(entry);
-        lapse(entry);
-    }
-
-    private void lapse(Entry entry) {
-        origins.lapsed().add(entry, values);
-        slots.free(entry);
-    }
-
-    private void unlink(Entry entry) {
-        Link rest = Objects.requireNonNull(byKeyHash.remove(entry.keyHash())).without(entry.dot());
-        if (rest != null) {
-            byKeyHash.put(rest);
-        }
-        bytes.add(-(entry.weightBytes() + LINK_BYTES));
+        bytes.add(-(entry.weightBytes() + STAGE_BYTES));
+        lapse.accept(entry);
     }
 
     private Entry entry(Dot dot) {

@@ -164,7 +164,8 @@ final class SeenNumbers {
         return ranges.first(0) >= first && ranges.highest() <= last;
     }
 
-    private long sumOf(LongRangeSet ranges) {
+    /** What {@link #sum()} would be for these numbers. */
+    long sumOf(LongRangeSet ranges) {
         long all = 0;
         for (int range = 0; range < ranges.rangeCount(); range++) {
             all += hash.of(ranges.first(range), ranges.last(range));

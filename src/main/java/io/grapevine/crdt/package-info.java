@@ -20,8 +20,8 @@
  *     a {@code MapChange}.
  * <li><b>The merge.</b> {@code EntryMerge} joins deltas and dead dots. {@code ValueOrder} says which entries of a key
  *     stand beside each other, and which replace each other. {@code TtlMerge} says which of them share a TTL.
- * <li><b>Expiry of dots.</b> An expired entry passes from {@code ExpiredEntries} to {@code LapsedDots}, perhaps by way
- *     of {@code RetainedVersions}, because another replica may have renewed it.
+ * <li><b>Expiry of dots.</b> An expired entry waits in {@code ExpiredEntries}, because another replica may have renewed
+ *     it. {@code MapExpiry} frees it. {@code LapsedDots} and {@code RetainedVersions} are for replicas that are absent.
  * </ol>
  *
  * <p>The rest can wait. The map hands out a part for each of its other jobs:
@@ -97,11 +97,16 @@
  * have missed a touch:
  *
  * <ol>
- * <li>The node keeps an expired entry hidden for a while ({@code ExpiredEntries}).
- * <li>It frees the entry, and the dot <b>lapses</b>: it becomes unknown, not dead. If another node has renewed the
- *     entry, repair fetches it again.
- * <li>The dot dies when the node has run a repair with each member since then, and none of them had the entry.
+ * <li>The node hides the entry ({@code ExpiredEntries}). It stays in the digest, so replicas do not look different
+ *     while their deadlines pass.
+ * <li>One member asks all others whether they store the entry too, expired and with the same touch. If so, none of them
+ *     can renew it any more. All free it together, and its dot dies. That takes about a second.
  * </ol>
+ *
+ * <p>If there is no such confirmation within 15 s, or memory runs short, or an absent member may have the entry, it is
+ * freed and its dot <b>lapses</b>: it becomes unknown, not dead. If another node has renewed the entry, repair fetches
+ * it again. The dot dies when a node has run a repair with each member since then, and none of them had the entry.
+ * Clusters of more than 16 members, and those with a node of protocol level 0, always take this way.
  *
  * <p>A member that is dead, disconnected, or stopped with its snapshots is <b>absent</b> until a member of its name is
  * back, or until the roster forgets it. It may have renewed any entry that was written before the last change of the

@@ -1,6 +1,5 @@
 package io.grapevine.disk;
 
-import com.google.common.collect.Lists;
 import io.grapevine.base.Now;
 import io.grapevine.crdt.DeadDotScan;
 import io.grapevine.crdt.Dot;
@@ -10,6 +9,7 @@ import io.grapevine.crdt.ExpiredTouch;
 import io.grapevine.crdt.FullStateScan;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.crdt.TouchScan;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.Node;
@@ -206,9 +206,12 @@ final class SnapshotWriter {
     }
 
     private void writeExpiredTouches(SnapshotFileWriter out) throws IOException {
-        List<ExpiredTouch> all = driver.call((node, now) -> node.map().lapsed().touches());
-        for (List<ExpiredTouch> slice : Lists.partition(all, ENTRIES_PER_SLICE)) {
-            out.write(new Touches(driver.call((node, now) -> slice.stream().map(one -> new TouchedEntry(one.dot(), one.touch(), 0)).toList())));
+        TouchScan scan = driver.call((node, now) -> node.map().lapsed().touches());
+        while (!driver.call((node, now) -> scan.isDone())) {
+            List<ExpiredTouch> slice = driver.call((node, now) -> scan.next(ENTRIES_PER_SLICE));
+            if (!slice.isEmpty()) {
+                out.write(new Touches(slice.stream().map(one -> new TouchedEntry(one.dot(), one.touch(), 0)).toList()));
+            }
         }
     }
 

@@ -86,9 +86,9 @@ public final class MemoryGuard {
         return isOn;
     }
 
-    /** Whether writes are refused now. Messages do not count: they are evicted. */
+    /** Whether writes are refused now. Messages do not count, because they are evicted, nor do expired entries. */
     public boolean isFull() {
-        return isOn && usedBytes() > maxBytes;
+        return isOn && usedBytes() > maxBytes && !map.expiry().isMakingRoom();
     }
 
     /** The refusal of a write. */

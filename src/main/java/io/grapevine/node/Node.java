@@ -51,7 +51,6 @@ public final class Node {
 
     /** A node that has not run for this long is not ready until it has compared its entries with another node. */
     public static final long PAUSE_NANOS = 1_000_000_000L;
-    private static final int EXPIRE_PER_SLICE = 2_048;
 
     private final NodeSettings settings;
     private final RandomGenerator random;
@@ -306,7 +305,7 @@ public final class Node {
         if (lifecycle.hasToBeSilent(now)) {
             refuse(now);
         }
-        map.expiry().advance(now, EXPIRE_PER_SLICE);
+        replication.expireDue(now);
         upkeep.onWakeup(now);
         membership.onWakeup(now);
         replication.onWakeup(now);
@@ -685,8 +684,7 @@ public final class Node {
      * connected, so that long intervals do not look like a pause.
      */
     public long nextWakeupNanos() {
-        long next = Deadlines.earlier(map.expiry().nextNanos(),
-                Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos()));
+        long next = Deadlines.earlier(membership.nextWakeupNanos(), replication.nextWakeupNanos());
         next = Deadlines.earlier(next, parts.paths.nextWakeupNanos());
         next = Deadlines.earlier(next, parts.lease.nextWakeupNanos());
         return Deadlines.earlier(next, Deadlines.earlier(upkeep.nextWakeupNanos(), lifecycle.nextRunNanos()));

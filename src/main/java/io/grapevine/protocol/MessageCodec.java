@@ -15,6 +15,7 @@ import io.grapevine.protocol.ReplicationMessage.BirthAnswer;
 import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
+import io.grapevine.protocol.ReplicationMessage.FreedDots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
@@ -31,6 +32,8 @@ import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
+import io.grapevine.protocol.ReplicationMessage.TouchQuery;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes and decodes messages: first the kind, then the body, by the codec of that kind. */
@@ -76,6 +79,9 @@ final class MessageCodec {
             case STREAM_END -> out.count(((StreamEnd) message).entries());
             case STREAM_REFUSED -> out.text(((StreamRefused) message).reason());
             case KEY_VERSIONS -> KeyVersionsCodec.write(out, (KeyVersions) message);
+            case TOUCH_QUERY -> TouchQueryCodec.write(out, (TouchQuery) message);
+            case TOUCH_ANSWER -> TouchQueryCodec.write(out, (TouchAnswer) message);
+            case FREED_DOTS -> TouchQueryCodec.write(out, (FreedDots) message);
             case ROSTER -> ((RosterMessage) message).write(out);
             case LEASE_REQUEST -> ((LeaseMessage.Request) message).write(out);
             case LEASE_REPLY -> ((LeaseMessage.Reply) message).write(out);
@@ -133,6 +139,9 @@ final class MessageCodec {
             case STREAM_END -> new StreamEnd(in.count());
             case STREAM_REFUSED -> StreamCodec.refused(in);
             case KEY_VERSIONS -> KeyVersionsCodec.read(in);
+            case TOUCH_QUERY -> TouchQueryCodec.query(in);
+            case TOUCH_ANSWER -> TouchQueryCodec.answer(in);
+            case FREED_DOTS -> TouchQueryCodec.freed(in);
             case ROSTER -> RosterMessage.read(in);
             case LEASE_REQUEST -> LeaseMessage.Request.read(in);
             case LEASE_REPLY -> LeaseMessage.Reply.read(in);

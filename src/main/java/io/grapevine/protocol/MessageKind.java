@@ -48,6 +48,9 @@ public enum MessageKind {
     REMOVALS(70, RemovalsMessage.class),
     KEY_VERSIONS(71, ReplicationMessage.KeyVersions.class),
     // 72 is the code of CreationsCodec.
+    TOUCH_QUERY(73, ReplicationMessage.TouchQuery.class),
+    TOUCH_ANSWER(74, ReplicationMessage.TouchAnswer.class),
+    FREED_DOTS(75, ReplicationMessage.FreedDots.class),
     PATH(80, PathMessage.class);
 
     /**

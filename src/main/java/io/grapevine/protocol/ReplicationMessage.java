@@ -9,6 +9,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.store.block.LargeDifference;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
@@ -539,6 +540,56 @@ public sealed interface ReplicationMessage extends NodeMessage {
             require(part >= 0 && part < parts && parts <= MAX_PARTS, "a part is 0 to parts - 1, of at most 32 parts");
         }
     }
+
+    // ---- touches and expiry, from protocol level 1 on
+
+    /**
+     * Asks which of these entries the peer stores differently. Answered with {@link TouchAnswer}.
+     *
+     * @param tags one byte for each number, over the sender's entry and the request; 0 if it has no entry
+     */
+    record TouchQuery(int exchange, int request, Origin origin, LongRangeSet numbers, ByteBuffer tags)
+            implements ReplicationMessage {
+
+        /** The most numbers in a set of this message, its answer, or {@link FreedDots}. */
+        public static final int MAX_NUMBERS = 1_024;
+
+        public TouchQuery {
+            require(tags.position() == 0 && tags.limit() == numbers.size(), "each number has one tag");
+        }
+    }
+
+    /**
+     * Describes the entries of a {@link TouchQuery} that differ, and names the dots of which the sender has none.
+     *
+     * @param last the last number for which the answer had room
+     * @param membersHash as in {@link Gossip}
+     * @param sum of the fingerprints of the other entries up to {@code last}, whose tags were equal
+     * @param freed unknown dots whose entries have expired on the sender
+     * @param unknown the other unknown dots
+     */
+    record TouchAnswer(
+            int exchange,
+            int request,
+            Origin origin,
+            long last,
+            int membersHash,
+            long sum,
+            LongRangeSet dead,
+            LongRangeSet freed,
+            LongRangeSet unknown,
+            List<TouchState> differing)
+            implements ReplicationMessage {}
+
+    /** One entry of a {@link TouchAnswer}, with the fields of a {@link Touch}. */
+    record TouchState(long number, long touch, long leftNanos, int contentTag, boolean mayHavePredecessor) {}
+
+    /**
+     * The sender has freed these expired entries. The receiver does the same for those that have expired there too.
+     *
+     * @param areDead whether the dots are dead, because no replica can have renewed them. If not, they have lapsed
+     */
+    record FreedDots(Origin origin, boolean areDead, LongRangeSet numbers) implements ReplicationMessage {}
 
     // ---- streams, only over TCP
 

@@ -38,6 +38,10 @@ public final class WireSizes {
         return out.isAccepted();
     }
 
+    public static int ofVarint(long value) {
+        return ByteWriter.varintBytes(value);
+    }
+
     /** The largest size of the element in a list. */
     public static int of(Item item) {
         ByteWriter out = ByteWriter.measuring();

@@ -17,6 +17,7 @@ import io.grapevine.protocol.ReplicationMessage.BirthQuery;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
+import io.grapevine.protocol.ReplicationMessage.FreedDots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
@@ -27,19 +28,26 @@ import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeQuery;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
 import io.grapevine.protocol.ReplicationMessage.Served;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
+import io.grapevine.protocol.ReplicationMessage.TouchQuery;
 import io.grapevine.replication.common.DigestServer;
 import io.grapevine.replication.common.EvictionMode;
+import io.grapevine.replication.common.FreedDotsSender;
 import io.grapevine.replication.common.PeerLevels;
 import io.grapevine.replication.common.ReplicationCounters;
 import io.grapevine.replication.common.ReplicationEvent;
 import io.grapevine.replication.common.ReplicationOutput;
 import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.replication.common.StreamOutput;
+import io.grapevine.replication.common.TouchServer;
 import io.grapevine.replication.common.WorkBudget;
 import io.grapevine.replication.eviction.EvictionOwners;
 import io.grapevine.replication.eviction.Evictor;
 import io.grapevine.replication.eviction.SparedEntries;
+import io.grapevine.replication.expiry.ExpiryConfirmation;
+import io.grapevine.replication.expiry.ExpiryPeers;
 import io.grapevine.replication.expiry.ExpiryRounds;
+import io.grapevine.replication.expiry.ExpiryTurns;
 import io.grapevine.replication.expiry.TouchHandover;
 import io.grapevine.replication.receive.DeltaReceiver;
 import io.grapevine.replication.receive.EntryFetcher;
@@ -56,6 +64,7 @@ import io.grapevine.replication.repair.Readiness;
 import io.grapevine.replication.repair.RepairTrigger;
 import io.grapevine.replication.repair.RequiredExchanges;
 import io.grapevine.replication.repair.Resync;
+import io.grapevine.replication.repair.TouchComparison;
 import io.grapevine.replication.repair.TouchRepair;
 import io.grapevine.replication.send.ActivePeers;
 import io.grapevine.replication.send.CopyQueries;
@@ -161,7 +170,10 @@ public final class Replication {
     private final DrainCheck drainCheck;
 
     // Expiry and eviction
+    private final ExpiryTurns expiryTurns;
+    private final ExpiryConfirmation confirmation;
     private final ExpiryRounds expiry;
+    private final TouchServer touchServer;
     private final TouchHandover handover;
     private final TouchRepair touchRepair;
     private final SparedEntries spared;
@@ -219,9 +231,15 @@ public final class Replication {
         WorkBudget budget = new WorkBudget();
         digestServer = new DigestServer(map, wire, payloadBytes);
         touchRepair = new TouchRepair(digestServer, disseminator, wire);
-        antiEntropy = new AntiEntropy(settings, map, counters, peerTable, catchUp,
-                (number, peer, pullOnly) -> new DigestExchange(number, peer, pullOnly, touchRepair, map, wire,
-                        digestServer, pulls, deltaReceiver, disseminator, budget, counters),
+        touchServer = new TouchServer(map, wire, budget, payloadBytes, () -> gossip().membersHash());
+        FreedDotsSender freedDots = new FreedDotsSender(wire, payloadBytes);
+        var touchParts = new TouchComparison.Parts(map, deltaReceiver, freedDots, wire, budget, counters, payloadBytes);
+        AntiEntropy.Factory exchanges = (number, peer, pullOnly) -> {
+            DigestExchange exchange = new DigestExchange(number, peer, pullOnly, touchRepair, map, wire,
+                    digestServer, pulls, deltaReceiver, disseminator, budget, counters);
+            return levels.comparesTouches(peer.origin()) ? exchange.comparingEntries(touchParts) : exchange;
+        };
+        antiEntropy = new AntiEntropy(settings, map, counters, peerTable, catchUp, exchanges,
                 peerState -> gossip().onExchangeDone(peerState, peerState.comparisons.wasReady()));
         antiEntropy.setAwaited(() -> readiness.needsExchange() || resync.isAwaited());
         bootstrap = new Bootstrap(map, wire, budget, counters);
@@ -231,8 +249,11 @@ public final class Replication {
                 repairs, backlog::onGossip, wire);
         streams = new StreamRouter(this, connections, bootstrap, deltaReceiver, pulls, streamServer);
 
-        expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, budget, now);
-        handover = new TouchHandover(map, peerTable, wire, payloadBytes);
+        ExpiryPeers expiryPeers = new ExpiryPeers(settings, peerTable, levels, freedDots);
+        expiryTurns = new ExpiryTurns(settings, map, budget, now);
+        expiry = new ExpiryRounds(settings, map, peerTable, antiEntropy, expiryPeers, budget, now);
+        confirmation = new ExpiryConfirmation(settings, map, peerTable, expiry, expiryPeers, wire, budget, now);
+        handover = new TouchHandover(map, peerTable, expiry, wire, payloadBytes);
         drainCheck = new DrainCheck(map, peerTable, wire);
         fetched = new FetchedEntries(copies, peerTable);
         queries = new MemberQueries(copies, settings, map, peerTable, wire, pulls, entryFetcher, evictor,
@@ -400,6 +421,12 @@ public final class Replication {
                 touchRepair.onDigests(now, peerState, digests);
                 antiEntropy.onMessage(now, peerState.origin, digests);
             }
+        } else if (message instanceof TouchQuery || message instanceof FreedDots) {
+            if (peerState != null) {
+                touchServer.onMessage(from, message);
+            }
+        } else if (message instanceof TouchAnswer answer && answer.exchange() == ExpiryConfirmation.EXCHANGE) {
+            confirmation.onAnswer(sender, answer, gossip.membersHash());
         } else if (message instanceof OriginList list && list.exchange() == DrainCheck.EXCHANGE) {
             drainCheck.onOrigins(list);
         } else if (message instanceof RangeState state && state.exchange() == CopyQueries.EXCHANGE) {
@@ -480,6 +507,11 @@ public final class Replication {
         nextTickNanos = now.nanos();
     }
 
+    /** Hides a slice of the entries whose deadlines have passed. To be called first at each wake-up. */
+    public void expireDue(Now now) {
+        expiryTurns.onWakeup(now);
+    }
+
     public void onWakeup(Now now) {
         activePeers.onWakeup(now);
         deltaReceiver.onWakeup(now);
@@ -518,6 +550,7 @@ public final class Replication {
         }
         handover.onTick();
         boolean canFetch = !evictor.isFull() && !bootstrap.isRunning();
+        confirmation.onTick(now);
         expiry.onTick(now, canFetch);
     }
 
@@ -533,7 +566,10 @@ public final class Replication {
     /** Runs after each input but a write: evicts, continues exchanges, and sends what is due. */
     void runPending(Now now) {
         enforceLimits(now);
+        touchServer.advance(now);
         antiEntropy.advance(now);
+        disseminator.advanceRepairs(now);
+        confirmation.advance(now);
         gossip.flush(now);
         deltas.advance(now);
         fetched.advance(now, map, activePeers);
@@ -582,6 +618,9 @@ public final class Replication {
         next = Deadlines.earlier(next, antiEntropy.nextWakeupNanos());
         next = Deadlines.earlier(next, disseminator.nextWakeupNanos());
         next = Deadlines.earlier(next, bootstrap.nextWakeupNanos());
+        next = Deadlines.earlier(next, expiryTurns.nextWakeupNanos());
+        next = Deadlines.earlier(next, confirmation.nextWakeupNanos());
+        next = Deadlines.earlier(next, touchServer.nextWakeupNanos());
         next = Deadlines.earlier(next, expiry.nextWakeupNanos());
         next = Deadlines.earlier(next, drainCheck.nextWakeupNanos());
         next = Deadlines.earlier(next, evictor.nextWakeupNanos());

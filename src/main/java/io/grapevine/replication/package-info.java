@@ -15,7 +15,7 @@
  *     it. {@code DigestExchange} does that, with the peer's {@code DigestServer} and {@code PullServer}.
  *     When a node joins, {@code Bootstrap} fetches a whole map from a {@code StreamServer}, and {@code Readiness} says
  *     when the node may serve clients.
- * <li><b>{@code expiry}.</b> {@code ExpiryRounds} ends expired dots.
+ * <li><b>{@code expiry}.</b> {@code ExpiryConfirmation} frees expired entries, and {@code ExpiryRounds} ends lapsed dots.
  * <li><b>{@code eviction}.</b> {@code Evictor} enforces the memory limit.
  * </ol>
  *
@@ -98,7 +98,9 @@
  * <li><i>The rank as the time of the touch</i>: a touched entry could outrank a put that has replaced it. Each node would end one of the two, and
  *     the key would have neither.
  * <li><i>Expired dots are dead at once</i>: a node that was paused would end what all others have prolonged.
- * <li><i>Expired dots are dead after a grace period</i>: any time or memory limit only moves that loss. They lapse instead, and {@code ExpiryRounds} ends them.
+ * <li><i>Expired dots are dead after a grace period</i>: any time or memory limit only moves that loss. The peers have to confirm the expiry.
+ * <li><i>Each node frees an expired entry at its own moment</i>: the digests would differ all the time, in as many ranges
+ *     as entries expire, and repair would take that for missed changes.
  * <li><i>A renewed version returns when its successor has expired</i>: the elements that the successor has removed would come back. The successor is retained instead.
  * <li><i>Expired dots stay unknown</i>: each would leave a gap in the seen numbers for ever.
  * <li><i>The latest deadline stays</i>: then nobody could shorten a ttl.
@@ -138,6 +140,9 @@
  * <p>The node narrows down the difference by comparing digests of smaller and smaller ranges. It then fetches the
  * entries that it lacks, and queues those that the peer lacks. Removals are applied last, so that a key that nobody
  * removed never disappears temporarily.
+ *
+ * <p>A touch has no dot, so a range can differ although both nodes have the same entries. The node then sends a tag of
+ * one byte for each entry, and the peer answers with the touches that differ ({@code TouchComparison}).
  *
  * <h2>Regions</h2>
  * If the members have two or more different values of {@code gossip.region}, a write crosses the links between regions

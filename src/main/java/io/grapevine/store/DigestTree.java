@@ -310,7 +310,10 @@ public final class DigestTree {
      * @return false if the visitor stopped the visit
      */
     public boolean visit(long first, long last, Visitor visitor) {
-        return root == null || visit(root, rootLevel, 0, first, last, visitor);
+        return root == null || visit(root, rootLevel, 0, first, last, (number, slot) -> {
+            slots.countVisits(1);
+            return visitor.visit(number, slot);
+        });
     }
 
     private boolean isBelowRoot(long number) {
@@ -372,6 +375,7 @@ public final class DigestTree {
         } else if (node instanceof Leaf leaf) {
             long[] hashes = new long[1];
             leaf.visit(start, first, last, (number, slot) -> {
+                slots.countVisits(1);
                 hashes[0] += slots.digest(slot);
                 return true;
             });

@@ -94,6 +94,7 @@ public final class EntrySlots<E extends StoredEntry> {
     private final long[] versions = new long[((1 << VERSION_BITS) + 1) * VERSION_SPACING];
     private @Nullable Owner owner;
     private int lastStamp;
+    private long visitCount;
 
     public EntrySlots(Factory<E> factory) {
         this.factory = factory;
@@ -222,6 +223,15 @@ public final class EntrySlots<E extends StoredEntry> {
         return pages.heapBytes();
     }
 
+    /** How often repair, scans or expiry have visited an entry. Tests compare it with the number of changes. */
+    public long visitCount() {
+        return visitCount;
+    }
+
+    public void countVisits(int count) {
+        visitCount += count;
+    }
+
     /** Stores an entry that is in no map yet, and returns it. */
     public E add(E entry) {
         int stamp = lastStamp + StoredEntry.STAMP_STEP;
@@ -283,6 +293,18 @@ public final class EntrySlots<E extends StoredEntry> {
         entry.slot = to;
     }
 
+    /**
+     * Lets another index use the links of an expired entry that has left the key index, and gives it another deadline.
+     * Readers that may still be in its slot will see a new version.
+     */
+    void reuseLinks(int slot, long deadlineNanos) {
+        if ((form(slot) & EXPIRES) == 0 || !hasEnded(slot)) {
+            throw new IllegalStateException(read(slot) + " has not expired");
+        }
+        raiseVersion(slot);
+        LONG.set(pages.page(slot), offset(slot) + DEADLINE, deadlineNanos);
+    }
+
     /** Sets {@link StoredEntry#HIDDEN} or {@link StoredEntry#ENDED}. */
     void setFlag(StoredEntry entry, int flag) {
         int slot = slotOf(entry);
@@ -315,11 +337,21 @@ public final class EntrySlots<E extends StoredEntry> {
     }
 
     /** What the entry adds to the digest: its content hash, and that of its touch. */
-    long digest(int slot) {
-        return longAt(slot, CONTENT_HASH) + ((form(slot) & TOUCHED) == 0 ? 0 : read(slot).touchHash());
+    public long digest(int slot) {
+        return contentHash(slot) + ((form(slot) & TOUCHED) == 0 ? 0 : read(slot).touchHash());
     }
 
-    long deadlineNanos(int slot) {
+    public long contentHash(int slot) {
+        return longAt(slot, CONTENT_HASH);
+    }
+
+    /** As {@link StoredEntry#touch}. */
+    public long touch(int slot) {
+        int form = form(slot);
+        return (form & TOUCHED) == 0 ? 0 : longAt(slot, blockOffset(form) - Long.BYTES);
+    }
+
+    public long deadlineNanos(int slot) {
         return (form(slot) & EXPIRES) == 0 ? Deadlines.NEVER : longAt(slot, DEADLINE);
     }
 
@@ -390,11 +422,15 @@ public final class EntrySlots<E extends StoredEntry> {
 
     /** Frees a slot that is unlinked. Readers that may still be in it will see the new version. Returns its size class. */
     private int release(int slot) {
+        raiseVersion(slot);
+        origins.release(intAt(slot, ORIGIN));
+        return pages.free(slot);
+    }
+
+    private void raiseVersion(int slot) {
         int index = versionIndex(keyHash(slot));
         VERSION.setRelease(versions, index, versions[index] + 1);
         VarHandle.storeStoreFence();
-        origins.release(intAt(slot, ORIGIN));
-        return pages.free(slot);
     }
 
     private int locate(StoredEntry entry) {

@@ -3,6 +3,7 @@ package io.grapevine.store;
 import static io.grapevine.store.Pages.NONE;
 
 import io.grapevine.base.Deadlines;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>There are seven levels of 64 slots. A slot of level 0 is one tick of 2^24 ns (17 ms); a slot of each higher level
  * is as long as the whole level below. The level of an entry is that of the highest six bits in which its tick differs
  * from the wheel's position. When the position reaches the entry's slot, the entry moves to a lower level; on level 0
- * it is due. One long per level marks the occupied slots, so that idle time is skipped and the next deadline is found
+ * it is due, and so is an entry that is overdue when it moves. One long per level marks the occupied slots, so that idle time is skipped and the next deadline is found
  * without a search.
  *
  * <p>Deadlines are rounded up to a tick: no entry expires early here, and none more than one tick late.
@@ -93,7 +94,8 @@ public final class ExpiryWheel<E extends StoredEntry> {
                 throw new IllegalStateException("slot " + slot + " of the expiry wheel is marked as occupied, but empty");
             }
             unlink(entry);
-            if (slot < SLOTS) {
+            entries.countVisits(1);
+            if (slot < SLOTS || tickOf(entries.deadlineNanos(entry)) <= nowTick) {
                 told++;
                 due.accept(entries.read(entry));
             } else {
@@ -101,6 +103,18 @@ public final class ExpiryWheel<E extends StoredEntry> {
             }
         }
         return told;
+    }
+
+    /** The key hashes of at most {@code limit} entries that {@link #advance} is about to pass on, for prefetching. */
+    public long[] peekDue(long nowNanos, int limit) {
+        int slot = nextSlot();
+        long[] hashes = new long[limit];
+        int count = 0;
+        int at = slot < 0 ? NONE : heads[slot];
+        for (; count < limit && at != NONE && entries.deadlineNanos(at) - nowNanos <= 0; at = entries.wheelNext(at)) {
+            hashes[count++] = entries.keyHash(at);
+        }
+        return Arrays.copyOf(hashes, count);
     }
 
     /**

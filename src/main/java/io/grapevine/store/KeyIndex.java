@@ -263,13 +263,29 @@ public final class KeyIndex<E extends StoredEntry> {
             previous = at;
             at = slots.next(at);
         }
-        slots.setNext(slot, at);
+        insert(bucket, previous, slot, at);
+        return null;
+    }
+
+    /** Adds an entry that has a slot, even if the index has others with its key. */
+    void add(E entry) {
+        int bucket = bucketOf(entry.keyHash(), (int) shape);
+        int previous = NONE;
+        int at = head(bucket);
+        while (at != NONE && Long.compareUnsigned(slots.keyHash(at), entry.keyHash()) < 0) {
+            previous = at;
+            at = slots.next(at);
+        }
+        insert(bucket, previous, slots.slotOf(entry), at);
+    }
+
+    private void insert(int bucket, int previous, int slot, int next) {
+        slots.setNext(slot, next);
         link(bucket, previous, slot);
         count.add(1);
         if (count() > (int) shape && (int) shape < MAX_BUCKETS) {
             split();
         }
-        return null;
     }
 
     /** Removes this entry, which keeps its slot. Returns whether it was in the index. */

@@ -139,7 +139,7 @@ final class Exchange implements Talk {
         if (entry != null && !unknown) {
             to.merge(entry.version(from.now()), List.of());
             if (!entry.isLive() && to.map.lapsed().contains(dot)) {
-                from.map.expiry().onLapsedAtPeer(dot);
+                from.map.expiry().onLapsedAtPeer(from.now(), dot);
             }
         } else if (from.map.dots().state(dot) == OrMap.State.DEAD || unknown) {
             claims.add(dot);

@@ -291,8 +291,8 @@ final class History {
             exchange(peer, replica);
         }
         boolean isAnyAbsent = present.size() < replicas.size() - 1;
-        replica.map.lapsed().settle(dot -> isAnyAbsent, Integer.MAX_VALUE);
-        replica.map.expiry().retained().settle(firstWrite -> isAnyAbsent, Integer.MAX_VALUE);
+        replica.map.lapsed().settle(dot -> isAnyAbsent, dot -> {}, Integer.MAX_VALUE);
+        replica.map.expiry().retained().settle(firstWrite -> isAnyAbsent, dot -> {}, Integer.MAX_VALUE);
     }
 
     private void exchange(Replica to, Replica from) {
@@ -371,10 +371,12 @@ final class History {
 
     /** Lets all ttls pass. After that and a few rounds, nothing of the expired entries may be left. */
     private void drain() {
-        second += MAX_TTL_SECONDS + ExpiredEntries.KEPT_NANOS / Replica.SECOND_NANOS;
-        for (Replica replica : replicas) {
-            replica.second = second;
-            replica.expire();
+        for (long seconds : List.of((long) MAX_TTL_SECONDS, ExpiredEntries.KEPT_NANOS / Replica.SECOND_NANOS)) {
+            second += seconds;
+            for (Replica replica : replicas) {
+                replica.second = second;
+                replica.expire();
+            }
         }
         // One round releases the retained entries, and the next lets their dots die.
         for (int round = 0; round < 2; round++) {

@@ -211,7 +211,7 @@ final class OrMapTest {
         map.expiry().advance(NOW.plusNanos(2 * SECOND), 10);
         map.expiry().advance(NOW.plusNanos(20 * SECOND), 10);
         map.lapsed().beginRound(false);
-        map.lapsed().settle(dot -> false, 10);
+        map.lapsed().settle(dot -> false, dot -> {}, 10);
         assertThat(map.merge(NOW.plusNanos(20 * SECOND), again, List.of())).isEqualTo(OrMap.Merge.KNOWN);
         assertThat(map.dots().state(first.dot())).isEqualTo(OrMap.State.DEAD);
     }
@@ -288,11 +288,11 @@ final class OrMapTest {
     void anExpiredEntryLapsesAfterAWhileAndDiesAfterARound() {
         Entry entry = requireNonNull(put(map, "a", "one", SECOND).entry());
         map.expiry().advance(new Now(NOW.nanos() + 2 * SECOND, 0), 10);
-        assertThat(map.expiry().nextNanos()).isEqualTo(NOW.nanos() + 16 * SECOND);
-        map.expiry().advance(new Now(NOW.nanos() + 16 * SECOND, 0), 10);
+        assertThat(map.expiry().nextNanos()).isEqualTo(NOW.nanos() + 17 * SECOND);
+        map.expiry().advance(new Now(NOW.nanos() + 17 * SECOND, 0), 10);
         assertThat(map.dots().state(entry.dot())).isEqualTo(OrMap.State.UNKNOWN);
         map.lapsed().beginRound(false);
-        map.lapsed().settle(dot -> false, 10);
+        map.lapsed().settle(dot -> false, dot -> {}, 10);
         assertThat(map.dots().state(entry.dot())).isEqualTo(OrMap.State.DEAD);
         assertThat(map.expiry().nextNanos()).isEqualTo(Deadlines.NEVER);
     }

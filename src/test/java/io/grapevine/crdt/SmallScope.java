@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Checks all states that three replicas can reach with a few operations of clients. Each operation can happen on any
  * replica at any time. Each delta can arrive at any replica, any number of times or never. Entries can expire, and
  * their dots can lapse, on one replica and not yet on another. A replica can run a round that confirms expiries, with
- * all others or while one is absent. Each state is checked once, and reached by a shortest path.
+ * all others or while one is absent. It can also confirm a single entry by asking the others, and tell them at any later
+ * time or never. A replica that holds nothing yet stands for one that joins. Each state is checked once, and reached by a shortest path.
  *
  * <p>Three things keep the number of states low. A transition of a single replica is computed once by a real map
  * ({@link SmallScopeReplicas}). Actions of a replica that takes no part in the current exchange commute with its steps,
@@ -57,7 +58,7 @@ public final class SmallScope {
     /** @param violation the broken law and the actions that led to it; null if all laws held */
     public record Report(long states, long transitions, long completions, @Nullable String violation) {}
 
-    private enum Verb { OPERATE, DELIVER, EXPIRE, LAPSE, ROUND, FETCH, EXCHANGE, BEGIN, STEP, ABORT }
+    private enum Verb { OPERATE, DELIVER, EXPIRE, LAPSE, ROUND, CONFIRM, FREE, FETCH, EXCHANGE, BEGIN, STEP, ABORT }
 
     private static final int REPLICAS = SmallScopeReplica.COUNT;
     private static final int ARGUMENT_BITS = 24;
@@ -117,11 +118,13 @@ public final class SmallScope {
                     operate(state, locals, actor, done + 1 == bounds.operations);
                 }
                 deliver(state, locals, actor);
+                hearOfFreedDots(state, locals, actor);
                 become(state, locals, replicas.expire(locals[actor]), action(Verb.EXPIRE, actor, 0));
                 become(state, locals, replicas.lapse(locals[actor]), action(Verb.LAPSE, actor, 0));
             }
             if (comparison == SmallScopeComparison.NONE) {
                 runRounds(state, locals, actor);
+                confirm(state, locals, actor);
                 repair(state, locals, actor);
             }
         }
@@ -196,6 +199,45 @@ public final class SmallScope {
             int[] after = locals.clone();
             comparisons.round(after, actor, absent);
             reach(state, locals, after, SmallScopeComparison.NONE, action(Verb.ROUND, actor, absent));
+        }
+    }
+
+    /** As {@code replication.expiry.ExpiryConfirmation}. The argument of the action is as for a round. */
+    private void confirm(int state, int[] locals, int actor) {
+        SmallScopeReplica own = replicas.get(locals[actor]);
+        for (int rest = own.dots().hidden() & ~own.dots().retained(); rest != 0; rest &= rest - 1) {
+            int bit = Integer.lowestOneBit(rest);
+            for (int absent = 0; absent < bounds.replicas; absent++) {
+                boolean isAgreed = true;
+                boolean isStoredEverywhere = true;
+                for (int peer = 0; peer < bounds.replicas; peer++) {
+                    SmallScopeReplica there = replicas.get(locals[peer]);
+                    boolean isEqual = (there.dots().hidden() & bit) != 0 && there.version(bit).equals(own.version(bit));
+                    isStoredEverywhere &= peer == absent || isEqual;
+                    isAgreed &= peer == absent || isEqual || (there.dots().lapsed() & bit) != 0;
+                }
+                int held = absent == actor ? 0 : replicas.get(locals[absent]).dots().live();
+                if (isAgreed) {
+                    become(state, locals,
+                            replicas.confirm(locals[actor], bit, isStoredEverywhere, (held & bit) != 0, held != 0),
+                            action(Verb.CONFIRM, actor, absent));
+                }
+            }
+        }
+    }
+
+    private void hearOfFreedDots(int state, int[] locals, int actor) {
+        SmallScopeReplica.Dots own = replicas.get(locals[actor]).dots();
+        for (int sender = 0; sender < bounds.replicas; sender++) {
+            SmallScopeReplica.Dots freed = replicas.get(locals[sender]).dots();
+            int news = freed.confirmed() & (own.hidden() | own.lapsed()) | freed.lapsed() & own.hidden();
+            for (int rest = news; rest != 0; rest &= rest - 1) {
+                int bit = Integer.lowestOneBit(rest);
+                int next = (freed.confirmed() & bit) != 0
+                        ? replicas.onConfirmedAtPeer(locals[actor], bit)
+                        : replicas.onLapsedAtPeer(locals[actor], bit);
+                become(state, locals, next, action(Verb.FREE, actor, bit));
+            }
         }
     }
 
@@ -299,6 +341,8 @@ public final class SmallScope {
             case EXPIRE -> "all ttls run out";
             case LAPSE -> "all ttls run out, and the dots lapse";
             case ROUND -> "runs a round" + (argument == actor(action) ? "" : " while r" + argument + " is absent");
+            case CONFIRM -> "confirms an expiry" + (argument == actor(action) ? "" : " without r" + argument);
+            case FREE -> "hears that " + SmallScopeReplica.dot(argument) + " was freed";
             case FETCH -> "fetches " + SmallScopeReplica.dot(argument / REPLICAS) + " from r" + argument % REPLICAS;
             case EXCHANGE -> "runs an exchange with r" + argument;
             case BEGIN -> "starts an exchange with r" + argument;

@@ -118,7 +118,34 @@ final class SmallScopeMap {
     }
 
     void onLapsedAtPeer(Dot dot) {
-        map.expiry().onLapsedAtPeer(dot);
+        map.expiry().onLapsedAtPeer(now(), dot);
+    }
+
+    void onConfirmedAtPeer(Dot dot) {
+        map.expiry().onConfirmedAtPeer(now(), dot);
+    }
+
+    /**
+     * Frees an expired entry on which all present replicas have agreed.
+     *
+     * @param isHeld whether an absent replica has the dot
+     * @param isValueHeld whether an absent replica has any entry
+     */
+    void confirm(Dot dot, boolean isStoredEverywhere, boolean isHeld, boolean isValueHeld) {
+        MapExpiry.AbsentReplicas absent = new MapExpiry.AbsentReplicas() {
+            @Override
+            public boolean mayHave(Dot any) {
+                return isHeld;
+            }
+
+            @Override
+            public boolean mayHaveValue(long firstWrite) {
+                return isValueHeld;
+            }
+        };
+        if (map.expiry().confirm(now(), dot, isStoredEverywhere, absent) == MapExpiry.Outcome.DEAD) {
+            confirmed |= SmallScopeReplica.bit(dot);
+        }
     }
 
     /**
@@ -134,8 +161,8 @@ final class SmallScopeMap {
             map.expiry().retained().onMissingAtPeer(dot.origin(), LongRangeSet.of(dot.number()));
         }
         int deadBefore = dots().dead();
-        map.lapsed().settle(dot -> (postponed & SmallScopeReplica.bit(dot)) != 0, Integer.MAX_VALUE);
-        map.expiry().retained().settle(firstWrite -> isValueHeld, Integer.MAX_VALUE);
+        map.lapsed().settle(dot -> (postponed & SmallScopeReplica.bit(dot)) != 0, dot -> {}, Integer.MAX_VALUE);
+        map.expiry().retained().settle(firstWrite -> isValueHeld, dot -> {}, Integer.MAX_VALUE);
         confirmed |= dots().dead() & ~deadBefore;
     }
 
@@ -164,10 +191,7 @@ final class SmallScopeMap {
             hidden |= state == OrMap.State.EXPIRED ? bit : 0;
             lapsed |= map.lapsed().contains(dot) ? bit : 0;
         }
-        int retained = 0;
-        for (Key key : keys) {
-            retained |= SmallScopeReplica.bits(map.expiry().retained().of(key).stream().map(Entry::dot).toList());
-        }
+        int retained = SmallScopeReplica.bits(dots(hidden).stream().filter(map.expiry().retained()::contains).toList());
         return new SmallScopeReplica.Dots(seen, live, hidden, retained, lapsed, confirmed);
     }
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class SmallScopeReplicas {
 
     private enum Verb {
-        OPERATE, DELIVER, OBSERVE, TAKE, MERGE_DEAD, EXPIRE, LAPSE, LAPSED_AT_PEER, END_ROUND, FORGET_CLOCK
+        OPERATE, DELIVER, OBSERVE, TAKE, MERGE_DEAD, EXPIRE, LAPSE, LAPSED_AT_PEER, END_ROUND, FORGET_CLOCK, CONFIRM,
+        CONFIRMED_AT_PEER
     }
 
     /** The last action on the path to a state. */
@@ -41,6 +42,8 @@ final class SmallScopeReplicas {
 
     private static final int ARGUMENT_BITS = 24;
     private static final int VALUE_HELD = 1 << SmallScopeReplica.DOTS;
+    private static final int DOT_HELD = VALUE_HELD << 1;
+    private static final int STORED_EVERYWHERE = VALUE_HELD << 2;
     private static final SmallScope.Kind[] KINDS = SmallScope.Kind.values();
 
     private final int keyCount;
@@ -110,6 +113,16 @@ final class SmallScopeReplicas {
 
     int onLapsedAtPeer(int state, int bit) {
         return act(state, Verb.LAPSED_AT_PEER, bit);
+    }
+
+    int onConfirmedAtPeer(int state, int bit) {
+        return act(state, Verb.CONFIRMED_AT_PEER, bit);
+    }
+
+    /** As {@link SmallScopeMap#confirm}. */
+    int confirm(int state, int bit, boolean isStoredEverywhere, boolean isHeld, boolean isValueHeld) {
+        int flags = (isStoredEverywhere ? STORED_EVERYWHERE : 0) | (isHeld ? DOT_HELD : 0);
+        return act(state, Verb.CONFIRM, bit | flags | (isValueHeld ? VALUE_HELD : 0));
     }
 
     /** As {@link SmallScopeMap#endRound}. */
@@ -187,6 +200,9 @@ final class SmallScopeReplicas {
             case LAPSE -> map.lapse();
             case LAPSED_AT_PEER -> map.onLapsedAtPeer(SmallScopeReplica.dot(argument));
             case END_ROUND -> map.endRound(argument & ~VALUE_HELD, (argument & VALUE_HELD) != 0);
+            case CONFIRM -> map.confirm(SmallScopeReplica.dot(argument & VALUE_HELD - 1),
+                    (argument & STORED_EVERYWHERE) != 0, (argument & DOT_HELD) != 0, (argument & VALUE_HELD) != 0);
+            case CONFIRMED_AT_PEER -> map.onConfirmedAtPeer(SmallScopeReplica.dot(argument));
             case FORGET_CLOCK -> {}
         }
         return null;

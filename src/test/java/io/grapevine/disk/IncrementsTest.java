@@ -215,7 +215,7 @@ final class IncrementsTest {
         node.start();
         assertThat(machine.shown()).isEmpty();
         assertThat(machine.map().dots().state(dot)).as("the clock may be wrong").isEqualTo(OrMap.State.UNKNOWN);
-        assertThat(machine.map().lapsed().touches())
+        assertThat(machine.map().lapsed().touches().next(100))
                 .as("so that no peer brings the longer TTL back")
                 .anyMatch(expired -> expired.dot().equals(dot) && expired.touch() == touch);
     }

@@ -36,7 +36,7 @@ final class CostMutants {
                         .edit("crdt/OriginStates.java", "originState.markSeen(first, last));\n        digest.add(originState.digest() - before);",
                                 "originState.markSeen(first, last));\n        digest.add(originStates.values().stream().mapToLong(OriginState::digest).sum() - digest.get());"),
                 Mutant.of("all expired entries are removed in one slice", Nets.SLICED, TURN).from(5)
-                        .edit("node/Node.java", "EXPIRE_PER_SLICE = 2_048", "EXPIRE_PER_SLICE = Integer.MAX_VALUE"),
+                        .edit("replication/expiry/ExpiryTurns.java", "advance(now, limit)", "advance(now, 1 << 30)"),
                 Mutant.of("a node that is alone sheds all excess in one slice", Nets.SLICED, TURN).from(61)
                         .edit(EVICTOR, "i < VICTIMS_PER_SLICE && chargedBytes()", "i < Integer.MAX_VALUE && chargedBytes()"),
                 Mutant.of("an eviction owner evicts its whole share in one slice", Nets.SLICED, TURN).from(7)

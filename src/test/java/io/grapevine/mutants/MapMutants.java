@@ -6,6 +6,7 @@ import java.util.Map;
 /** Mutants of the map: dots, ranks, clocks, expiry, origins, and digests ("The map" in the package crdt). */
 final class MapMutants {
 
+    private static final String EXPIRY = "node.ExpiryScenario";
     private static final String MAP = "crdt/OrMap.java";
     private static final String WRITES = "crdt/OwnWrites.java";
     private static final String MERGE = "crdt/EntryMerge.java";
@@ -110,9 +111,8 @@ final class MapMutants {
                         .edit("node/MessageRouter.java", "        map.hlc().observe(envelope.clock());\n", "")
                         .edit(MAP, "        return merging.merge(now, version, kills);", "        clock.observe(version.timestamp());\n        return merging.merge(now, version, kills);"),
                 Mutant.of("an expired entry keeps its memory until its key is written", Nets.EXPIRED, "memory")
-                        .edit("node/Node.java", "        map.expiry().advance(now, EXPIRE_PER_SLICE);\n", "")
-                        .edit("node/Node.java", "Deadlines.earlier(map.expiry().nextNanos(),\n                Deadlines", "Deadlines.earlier(Deadlines.NEVER,"
-                                + "\n                Deadlines"),
+                        .edit("node/Node.java", "        replication.expireDue(now);\n", "")
+                        .edit("replication/Replication.java", "expiryTurns.nextWakeupNanos()", "Deadlines.NEVER"),
                 Mutant.of("self-fencing is not reported", Nets.FORGED, "not fenced").from(4)
                         .edit("node/Node.java", "        events.add(new NodeEvent(NodeEvent.Level.ALARM, \"self-fenced\",",
                                 "        new NodeEvent(NodeEvent.Level.ALARM, \"self-fenced\",")
@@ -183,8 +183,21 @@ final class MapMutants {
                         .edit("cache/TypedValues.java", "isNew ? List.of() : found,", "found,"),
                 Mutant.ofTest("expired entries are kept for ever", "crdt.OrMapTest",
                                 "anExpiredEntryLapsesAfterAWhileAndDiesAfterARound")
-                        .edit("crdt/ExpiredEntries.java",
-                                "!Deadlines.isDue(now.nanos(), first.sinceNanos + KEPT_NANOS)", "KEPT_NANOS > 0"),
+                        .edit("crdt/ExpiredEntries.java", " || Deadlines.isDue(now.nanos(), nextNanos())", ""),
+                Mutant.ofTest("an expiry is confirmed while a peer still shows the entry", EXPIRY,
+                                "anEntryThatOnePeerStillShowsCanBeRenewedThere")
+                        .edit(LOG, "isExpired ? 1 : 0", "isExpired ? 1 : 1")
+                        .edit("crdt/MapExpiry.java", "Entry entry = expiredEntry(now, dot);\n        if (entry != null) {",
+                                "Entry entry = origins.entry(dot);\n        if (entry != null) {"),
+                Mutant.ofTest("an expiry is confirmed for an absent member", EXPIRY, "noTimeoutConfirmsAnExpiry")
+                        .edit("crdt/MapExpiry.java", "if (absent.mayHave(dot)) {", "if (dot.number() < 0) {"),
+                Mutant.ofTest("equal tags prove equal touches", EXPIRY, "aNodeHasEachMissedRenewalWhenItIsReady")
+                        .edit("replication/common/TouchRequest.java", "sum[0] == answer.sum()", "sum.length == 1"),
+                Mutant.ofTest("live entries are evicted for expired ones", EXPIRY, "expiredEntriesMakeRoomFirst")
+                        .edit("crdt/MapExpiry.java", "weightBytes() > maxBytes &&", "weightBytes() < 0 &&"),
+                Mutant.ofTest("each node frees expired entries by itself", EXPIRY,
+                                "allNodesFreeExpiredEntriesTogetherWithinSeconds")
+                        .edit("replication/expiry/ExpiryPeers.java", "peers.size() > 0 &&", "peers.size() < 0 &&"),
                 Mutant.ofTest("the digest leaves out touches", "node.TouchScenario", "aRepairBringsAMissedTouch")
                         .edit(LOG, "return hash.hash(contentHash, touch, LIVE);", "return touch - touch;"),
                 Mutant.ofTest("a touch sends the value", "node.TouchScenario", "aTouchSendsNoValue")

@@ -241,7 +241,7 @@ final class ReplicationMutants {
                         .edit(ACTIVE_PEERS, "if (over > 0 && !isSilent(now, peerState)) {", "if (over > 0) {"),
                 Mutant.ofTest("the changes pushed by an exchange fill the queue", "replication.send.DisseminatorTest",
                                 "whatAnExchangePushesLeavesRoomForWhatClientsWrite")
-                        .edit(DISSEMINATOR, "MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;", "MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES;"),
+                        .edit("replication/send/RepairBacklog.java", "BYTES = 32 << 10;", "BYTES = 2 << 20;"),
                 Mutant.ofTest("repaired changes are forwarded", "replication.send.DisseminatorTest", "whatCameByRepairIsNotForwarded")
                         .edit(DISSEMINATOR, "        if (isDirect() || hops >= NOT_FORWARDED) {", "        if (isDirect()) {"),
                 Mutant.ofTest("above 16 members removals are not forwarded", "replication.send.DisseminatorTest", "deathsThatAreNewArePushedAllTheWay")

@@ -251,8 +251,8 @@ final class TypedHistory {
                 receiveAll(map, other);
                 receiveAll(other, map);
             }
-            map.lapsed().settle(dot -> false, Integer.MAX_VALUE);
-            map.expiry().retained().settle(firstWrite -> false, Integer.MAX_VALUE);
+            map.lapsed().settle(dot -> false, dot -> {}, Integer.MAX_VALUE);
+            map.expiry().retained().settle(firstWrite -> false, dot -> {}, Integer.MAX_VALUE);
         }
     }
 

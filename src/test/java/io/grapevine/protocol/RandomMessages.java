@@ -26,6 +26,7 @@ import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
 import io.grapevine.protocol.ReplicationMessage.Edit;
+import io.grapevine.protocol.ReplicationMessage.FreedDots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.Item;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
@@ -47,6 +48,9 @@ import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
 import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
+import io.grapevine.protocol.ReplicationMessage.TouchQuery;
+import io.grapevine.protocol.ReplicationMessage.TouchState;
 import io.grapevine.protocol.ReplicationMessage.VersionState;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
@@ -156,6 +160,18 @@ public final class RandomMessages {
                     random.nextInt(1 << 16), Stream.generate(() -> new VersionState(
                             dot(), chance(), random.nextLong(1L << 62), random.nextLong(Long.MAX_VALUE)))
                     .limit(random.nextInt(KeyVersions.MAX_VERSIONS + 1)).toList());
+            case TOUCH_QUERY -> {
+                LongRangeSet numbers = runs(1_000, 500);
+                numbers.add(1 + random.nextLong(EnvelopeCodec.MAX_NUMBER));
+                byte[] tags = new byte[(int) numbers.size()];
+                random.nextBytes(tags);
+                yield new TouchQuery(id(), id(), origin(), numbers, ByteBuffer.wrap(tags));
+            }
+            case TOUCH_ANSWER -> new TouchAnswer(id(), id(), origin(), dot().number(), random.nextInt(),
+                    random.nextLong(), runs(1, 900), runs(1L << 40, 900), runs(5_000, 900),
+                    list(8, () -> new TouchState(dot().number(), version().touch(), version().leftNanos(),
+                            random.nextInt(), chance())));
+            case FREED_DOTS -> new FreedDots(origin(), chance(), runs(dot().number(), 900));
             case LEASE_REQUEST -> {
                 List<Long> runs = random.longs(random.nextInt(20), 0, 1L << 48).boxed().toList();
                 yield new LeaseMessage.Request(random.nextLong(), random.nextInt(65_536), random.nextInt(65_536),

@@ -24,6 +24,7 @@ import io.grapevine.protocol.ReplicationMessage.Deaths;
 import io.grapevine.protocol.ReplicationMessage.Delta;
 import io.grapevine.protocol.ReplicationMessage.DeltaAck;
 import io.grapevine.protocol.ReplicationMessage.Dots;
+import io.grapevine.protocol.ReplicationMessage.FreedDots;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.ReplicationMessage.KeyVersions;
 import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
@@ -41,6 +42,9 @@ import io.grapevine.protocol.ReplicationMessage.StreamEntries;
 import io.grapevine.protocol.ReplicationMessage.StreamRefused;
 import io.grapevine.protocol.ReplicationMessage.StreamRequest;
 import io.grapevine.protocol.ReplicationMessage.StreamSeen;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
+import io.grapevine.protocol.ReplicationMessage.TouchQuery;
+import io.grapevine.protocol.ReplicationMessage.TouchState;
 import io.grapevine.protocol.ReplicationMessage.VersionState;
 import io.grapevine.protocol.ReplicationMessage.Write;
 import io.grapevine.store.block.EntryBlock;
@@ -121,6 +125,12 @@ final class Samples {
             case KEY_VERSIONS -> new KeyVersions(12, 0x1234_5678_9abcL, 1L << 57, 2, List.of(
                     new VersionState(new Dot(OTHER, 4_711), true, 0, 0),
                     new VersionState(new Dot(OTHER, 4_712), false, 1L << 56, 60_000_000_000L)));
+            case TOUCH_QUERY ->
+                new TouchQuery(11, 3, OTHER, LongRangeSet.of(4_711, 4_713), ByteBuffer.wrap(new byte[] {0, 7, -1}));
+            case TOUCH_ANSWER -> new TouchAnswer(11, 3, OTHER, 4_720, -7, 0x1234_5678_9abcL, LongRangeSet.of(4_711),
+                    LongRangeSet.of(4_712, 4_714), new LongRangeSet(),
+                    List.of(new TouchState(4_720, 1L << 56, 60_000_000_000L, 0x1234, true)));
+            case FREED_DOTS -> new FreedDots(OTHER, true, sparse());
             case LEASE_REQUEST -> new LeaseMessage.Request(
                     7, 750, 300, true, List.of(1L, 0xfedc_ba98_7654L), List.of(3L), List.of(4L));
             case LEASE_REPLY -> new LeaseMessage.Reply(0xfedc_ba98_7654L, 7, 750, 2, -5, true, false);

@@ -28,4 +28,9 @@ public final class PeerLevels {
     public int sharedWith(Origin peer) {
         return Math.min(own, announced.applyAsInt(peer));
     }
+
+    /** Whether a peer reads {@code TouchQuery} and {@code FreedDots}. */
+    public boolean comparesTouches(Origin peer) {
+        return sharedWith(peer) > ProtocolLevel.PREVIOUS;
+    }
 }

@@ -4,8 +4,8 @@ import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 
 /**
- * Limits bulk work to one slice per millisecond, shared by all exchanges and the bootstrap, however many inputs arrive meanwhile
- * (docs/CONCEPTS.md, "Back-pressure"). The first slice may be used at once, so small jobs do not wait.
+ * Limits bulk work to one slice per millisecond, shared by expiry, all exchanges and the bootstrap, however many inputs
+ * arrive meanwhile. The first slice may be used at once, so small jobs do not wait.
  */
 public final class WorkBudget {
 
@@ -16,6 +16,10 @@ public final class WorkBudget {
     public static final int WORK_PER_SLICE = 1_024;
     /** To queue an entry for a peer takes this many units. */
     public static final int PUSH_WORK = 2;
+    /** To hide an expired entry takes this many units, and so does freeing it. */
+    public static final int EXPIRY_WORK = 2;
+    /** To read the header of this many entries is one unit. */
+    private static final int READS_PER_UNIT = 4;
     private static final long SLICE_NANOS = 1_000_000L;
 
     private int left = WORK_PER_SLICE;
@@ -39,6 +43,11 @@ public final class WorkBudget {
             nextNanos = now.nanos() + SLICE_NANOS;
         }
         left = Math.max(0, left - work);
+    }
+
+    /** Subtracts the work of reading the headers of so many entries. */
+    public void spendOnReads(Now now, long count) {
+        spend(now, 1 + (int) (count / READS_PER_UNIT));
     }
 
     /** When the next slice begins. */

@@ -194,6 +194,10 @@ public final class Evictor {
             putOff++;
             return;
         }
+        if (map.expiry().makeRoom(now, settings.maxBytes(), settings.hardLimitBytes())) {
+            nextNanos = now.nanos() + SLICE_NANOS;
+            return;
+        }
         evictDeliveredMessages(now);
         settings.memory().follow(chargedBytes());
         if (settings.eviction() == EvictionMode.NONE) {
@@ -231,6 +235,7 @@ public final class Evictor {
 
     /** Sheds entries until the rest fits, for a node that is loading a snapshot. Other nodes may have any of them. */
     public void shedExcess(Now now) {
+        map.expiry().makeRoom(now, settings.maxBytes(), settings.maxBytes());
         while (chargedBytes() > settings.maxBytes()) {
             Entry victim = leastSpared(now, any -> true);
             if (victim == null) {

@@ -2,6 +2,7 @@ package io.grapevine.replication.expiry;
 
 import io.grapevine.base.Origin;
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.MapExpiry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.replication.send.PeerTable;
 import java.util.Map;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  * <p>A lapsed dot has no timestamp. So this class notes how far the members had written at the last change of the
  * members, which is never before the horizon. That holds more dots than necessary, but they take almost no memory.
  */
-final class ExpiryHorizon {
+final class ExpiryHorizon implements MapExpiry.AbsentReplicas {
 
     private final OrMap map;
     private final PeerTable peers;
@@ -59,17 +60,23 @@ final class ExpiryHorizon {
         return version;
     }
 
+    /** Whether a round has completed since the last change. */
+    boolean isCurrent() {
+        return versionOfNumbers == version;
+    }
+
     boolean isAnyAbsent() {
         return timestamp >= 0;
     }
 
     /** Whether an absent member may have the dot. Valid after a complete round. */
-    boolean mayHave(Dot dot) {
+    @Override
+    public boolean mayHave(Dot dot) {
         return isAnyAbsent() && dot.number() <= numbers.getOrDefault(dot.origin(), Long.MAX_VALUE);
     }
 
-    /** Whether an absent member may have a version of a value whose first write has this timestamp. */
-    boolean mayHaveValue(long firstWrite) {
+    @Override
+    public boolean mayHaveValue(long firstWrite) {
         return firstWrite <= timestamp;
     }
 

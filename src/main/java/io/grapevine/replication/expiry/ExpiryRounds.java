@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Confirms that what has expired on this node was not renewed on another ("Expiry" in the package crdt).
+ * Confirms that lapsed dots and expired hash fields were not renewed on another node ("Expiry" in the package crdt).
  *
  * <p>A round is one exchange with each peer, started after the round began. An exchange fetches every entry that is unknown
  * here, so no peer has a dot that stays {@linkplain LapsedDots lapsed} throughout. Such a dot dies, unless an
@@ -38,6 +38,9 @@ public final class ExpiryRounds {
     /** The gossip intervals between two rounds, for each peer. So a larger cluster costs a node no more exchanges. Hash fields wait for only one. */
     private static final int INTERVALS_PER_PEER = 2;
 
+    /** The units of the {@link WorkBudget} for one dot: it is freed here, and on each peer. */
+    private static final int SETTLE_WORK = 4;
+
     /** The most absent members that an error message names. */
     private static final int MAX_REPORTED_NAMES = 5;
 
@@ -53,6 +56,7 @@ public final class ExpiryRounds {
     private final RetainedVersions retained;
     private final PeerTable peers;
     private final AntiEntropy antiEntropy;
+    private final ExpiryPeers receivers;
     private final WorkBudget budget;
     private final ExpiryHorizon absent;
     private final Set<Origin> pending = new LinkedHashSet<>();
@@ -61,20 +65,29 @@ public final class ExpiryRounds {
     private long begunVersion = -1;
     /** The number of the last exchange that started before the round. */
     private int earlierExchange;
+
     private boolean isRequested;
     private boolean hasHadPeer;
     private volatile List<String> absentNames = List.of();
     private BooleanSupplier isRosterCurrent = () -> true;
     /** When the last complete round began. */
     private long confirmedNanos = Deadlines.NEVER;
+
     private long horizonTimestamp = Long.MAX_VALUE;
 
-    public ExpiryRounds(ReplicationSettings settings, OrMap map, PeerTable peers, AntiEntropy antiEntropy,
-            WorkBudget budget, Now now) {
+    public ExpiryRounds(
+            ReplicationSettings settings,
+            OrMap map,
+            PeerTable peers,
+            AntiEntropy antiEntropy,
+            ExpiryPeers receivers,
+            WorkBudget budget,
+            Now now) {
         this.settings = settings;
         this.map = map;
         this.peers = peers;
         this.antiEntropy = antiEntropy;
+        this.receivers = receivers;
         this.budget = budget;
         lapsed = map.lapsed();
         retained = map.expiry().retained();
@@ -122,7 +135,10 @@ public final class ExpiryRounds {
 
     /** Whether this node has fetched what each peer had at a time. A round brings that about. */
     public boolean hasComparedWithAll(long sinceNanos) {
-        return peers.met().filter(peer -> peer.comparisons.hasFetchedSince(sinceNanos)).count() == peers.size();
+        return peers.met()
+                        .filter(peer -> peer.comparisons.hasFetchedSince(sinceNanos))
+                        .count()
+                == peers.size();
     }
 
     /** An absent replica may have renewed what was written up to this timestamp. It is -1 if none is absent. */
@@ -148,6 +164,19 @@ public final class ExpiryRounds {
     /** The first few members for which expiries wait. Thread-safe. */
     public List<String> absentNames() {
         return absentNames;
+    }
+
+    /** Whether the {@link #horizon} holds for the present members. A round brings that about. */
+    boolean isHorizonCurrent() {
+        return absent.isCurrent() && isRosterCurrent.getAsBoolean();
+    }
+
+    boolean isRunning() {
+        return step != Step.IDLE;
+    }
+
+    ExpiryHorizon horizon() {
+        return absent;
     }
 
     // ---- inputs
@@ -192,11 +221,7 @@ public final class ExpiryRounds {
             complete();
         }
         if (step == Step.SETTLE) {
-            int limit = budget.left(now);
-            int done = lapsed.settle(absent::mayHave, limit);
-            done += retained.settle(absent::mayHaveValue, limit - done);
-            budget.spend(now, done);
-            step = done < limit ? Step.IDLE : Step.SETTLE;
+            settle(now);
         }
     }
 
@@ -207,9 +232,14 @@ public final class ExpiryRounds {
     // ---- steps
 
     private boolean isRoundDue(Now now) {
-        boolean isWanted = isRequested || lapsed.awaitsRound() || retained.awaitsRound()
-                || begunVersion != absent.version() && (lapsed.count() > 0 || retained.bytes() > 0 || peers.size() == 0);
-        return isWanted && now.nanos() - begunNanos >= settings.intervalNanos() * (isRequested ? 1 : INTERVALS_PER_PEER) * peers.size();
+        boolean isWanted = isRequested
+                || lapsed.awaitsRound()
+                || retained.awaitsRound()
+                || begunVersion != absent.version()
+                        && (lapsed.count() > 0 || retained.bytes() > 0 || peers.size() == 0);
+        return isWanted
+                && now.nanos() - begunNanos
+                        >= settings.intervalNanos() * (isRequested ? 1 : INTERVALS_PER_PEER) * peers.size();
     }
 
     private void begin(Now now) {
@@ -225,11 +255,14 @@ public final class ExpiryRounds {
 
     /** Takes the pending peers in turn, and leaves half of the exchanges to repairs. */
     private void startExchanges(Now now) {
-        for (Origin origin : pending.stream().limit(Math.max(0, AntiEntropy.MAX_RUNNING / 2 - antiEntropy.runningCount())).toList()) {
+        for (Origin origin : pending.stream()
+                .limit(Math.max(0, AntiEntropy.MAX_RUNNING / 2 - antiEntropy.runningCount()))
+                .toList()) {
             pending.remove(origin);
             pending.add(origin);
             PeerState peer = Objects.requireNonNull(peers.get(origin));
-            // A peer that is not ready is loading entries, and an exchange would send them twice. Anti-entropy gets to it later.
+            // A peer that is not ready is loading entries, and an exchange would send them twice. Anti-entropy gets to
+            // it later.
             if (peer.isReady() || peer.hasGossiped() && !peer.differs) {
                 antiEntropy.begin(now, peer);
             }
@@ -249,6 +282,19 @@ public final class ExpiryRounds {
                 && (!absent.isAnyAbsent()
                         || !settings.direct(peers.size() + 1)
                         || peers.met().allMatch(peer -> peer.membersHash() == membersHash));
+    }
+
+    /** Judges a slice of the dots of a complete round, and tells the peers, so that their digests change too. */
+    private void settle(Now now) {
+        int limit = budget.left(now) / SETTLE_WORK;
+        UnsortedDots died = new UnsortedDots();
+        UnsortedDots released = new UnsortedDots();
+        int done = lapsed.settle(absent::mayHave, dot -> died.add(dot.origin(), dot.number()), limit);
+        done += retained.settle(absent::mayHaveValue, dot -> released.add(dot.origin(), dot.number()), limit - done);
+        died.sorted().forEach(dots -> receivers.sendFreed(dots.origin(), true, dots.numbers()));
+        released.sorted().forEach(dots -> receivers.sendFreed(dots.origin(), false, dots.numbers()));
+        budget.spend(now, done * SETTLE_WORK);
+        step = done < limit ? Step.IDLE : Step.SETTLE;
     }
 
     private void complete() {

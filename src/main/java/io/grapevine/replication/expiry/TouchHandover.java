@@ -1,8 +1,8 @@
 package io.grapevine.replication.expiry;
 
 import io.grapevine.base.Origin;
-import io.grapevine.crdt.ExpiredTouch;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.TouchScan;
 import io.grapevine.protocol.ReplicationMessage.Batch;
 import io.grapevine.protocol.ReplicationMessage.BatchAck;
 import io.grapevine.protocol.ReplicationMessage.Item;
@@ -10,17 +10,19 @@ import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.replication.common.ReplicationOutput;
 import io.grapevine.replication.send.PeerState;
 import io.grapevine.replication.send.PeerTable;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the {@linkplain LapsedDots#touches touches of lapsed dots} to each member that joins. No digest covers them. Without them,
  * a rolling restart would let an absent member bring back an entry whose TTL was shortened.
  *
- * <p>One batch per peer is in flight, and is repeated each gossip interval until it is acknowledged.
+ * <p>A transfer waits while no other member is absent. The lapsed dots are about to die then, and their touches with
+ * them. One batch per peer is in flight, and is repeated each gossip interval until it is
+ * acknowledged.
  */
 public final class TouchHandover {
 
@@ -30,24 +32,26 @@ public final class TouchHandover {
     private static final int SENDERS = 16;
 
     private static final class Transfer {
-        List<ExpiredTouch> touches = List.of();
-        int position;
+        @Nullable TouchScan scan;
+        /** The batch in flight; empty if there is none. */
+        List<Item> batch = List.of();
         long batchNumber;
-        boolean hasBegun;
         /** Entries that lapse while the peer loads would reach it neither way, so the transfer is repeated when it is ready. */
         boolean isFinal;
     }
 
     private final OrMap map;
     private final PeerTable peers;
+    private final ExpiryRounds rounds;
     private final ReplicationOutput wire;
     private final int batchSize;
     private final Map<Origin, Transfer> transfers = new TreeMap<>();
     private long lastBatchNumber;
 
-    public TouchHandover(OrMap map, PeerTable peers, ReplicationOutput wire, int payloadBytes) {
+    public TouchHandover(OrMap map, PeerTable peers, ExpiryRounds rounds, ReplicationOutput wire, int payloadBytes) {
         this.map = map;
         this.peers = peers;
+        this.rounds = rounds;
         this.wire = wire;
         batchSize = Math.max(1, payloadBytes / TOUCH_BYTES - 1);
     }
@@ -59,22 +63,17 @@ public final class TouchHandover {
     }
 
     public void onTick() {
-        List<ExpiredTouch> current = null;
         for (Iterator<Map.Entry<Origin, Transfer>> all = transfers.entrySet().iterator(); all.hasNext();) {
             Map.Entry<Origin, Transfer> next = all.next();
             PeerState peer = peers.get(next.getKey());
             Transfer transfer = next.getValue();
-            boolean isDone = transfer.position >= transfer.touches.size();
-            if (peer == null || isDone && transfer.isFinal) {
+            boolean isDone = transfer.batch.isEmpty() && (transfer.scan == null || transfer.scan.isDone());
+            if (peer == null || isDone && (transfer.isFinal || peer.isReady() && !map.lapsed().hasTouches())) {
                 all.remove();
                 continue;
             }
-            if (isDone && (!transfer.hasBegun || peer.isReady())) {
-                current = current == null ? map.lapsed().touches() : current;
-                transfer.touches = current;
-                transfer.position = 0;
-                transfer.batchNumber = ++lastBatchNumber;
-                transfer.hasBegun = true;
+            if (isDone && (transfer.scan == null || peer.isReady()) && isAnotherAbsent(peer)) {
+                transfer.scan = map.lapsed().touches();
                 transfer.isFinal = peer.isReady();
             }
             send(peer, transfer);
@@ -83,21 +82,26 @@ public final class TouchHandover {
 
     public void onAck(PeerState peer, BatchAck ack) {
         Transfer transfer = transfers.get(peer.origin);
-        if (transfer != null && transfer.batchNumber == ack.number()) {
-            transfer.position += batchSize;
-            transfer.batchNumber = ++lastBatchNumber;
+        if (transfer != null && transfer.batchNumber == ack.number() && !transfer.batch.isEmpty()) {
+            transfer.batch = List.of();
             send(peer, transfer);
         }
     }
 
+    /** A member that has just returned may still be absent in the roster. */
+    private boolean isAnotherAbsent(PeerState peer) {
+        return rounds.isAnyAbsent() && !rounds.absentNames().equals(List.of(peer.peer().name()));
+    }
+
     private void send(PeerState peer, Transfer transfer) {
-        List<Item> items = new ArrayList<>();
-        for (int i = transfer.position; i < transfer.touches.size() && items.size() < batchSize; i++) {
-            ExpiredTouch touch = transfer.touches.get(i);
-            items.add(Touch.expired(touch.dot(), touch.touch()));
+        if (transfer.batch.isEmpty() && transfer.scan != null) {
+            transfer.batch = transfer.scan.next(batchSize).stream()
+                    .<Item>map(touch -> Touch.expired(touch.dot(), touch.touch()))
+                    .toList();
+            transfer.batchNumber = ++lastBatchNumber;
         }
-        if (!items.isEmpty()) {
-            wire.send(peer.address(), new Batch(1, transfer.batchNumber, items));
+        if (!transfer.batch.isEmpty()) {
+            wire.send(peer.address(), new Batch(1, transfer.batchNumber, transfer.batch));
         }
     }
 }

@@ -154,7 +154,7 @@ public final class DeltaReceiver {
             if (item instanceof Touch touch && touch.leftNanos() == 0) {
                 touchKnown(now, from, touch.dot(), touch.touch(), 0, Disseminator.NOT_FORWARDED);
                 map.lapsed().adoptTouch(touch.dot(), touch.touch());
-                map.expiry().onLapsedAtPeer(touch.dot());
+                map.expiry().onLapsedAtPeer(now, touch.dot());
             }
         }
         wire.send(from, new BatchAck(batch.session(), batch.number(), true));

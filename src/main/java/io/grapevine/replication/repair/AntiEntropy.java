@@ -11,6 +11,7 @@ import io.grapevine.protocol.ReplicationMessage.OriginBuckets;
 import io.grapevine.protocol.ReplicationMessage.OriginList;
 import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
 import io.grapevine.replication.common.ReplicationCounters;
 import io.grapevine.replication.common.ReplicationSettings;
 import io.grapevine.replication.send.PeerRecord;
@@ -180,6 +181,8 @@ public final class AntiEntropy {
             exchange.onRanges(now, ranges);
         } else if (message instanceof RangeState state && state.exchange() == exchange.number()) {
             exchange.onRange(now, state);
+        } else if (message instanceof TouchAnswer answer && answer.exchange() == exchange.number()) {
+            exchange.onTouches(now, answer);
         }
     }
 

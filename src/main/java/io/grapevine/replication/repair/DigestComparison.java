@@ -22,12 +22,13 @@ import io.grapevine.replication.send.PeerRecord;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares this node's map with that of a peer by digests, from all origins down to ranges of 1,024 numbers. Notes which entries only the peer has and
  * which dots are dead there, and queues for the peer what only this node has.
  */
-final class DigestComparison {
+final class DigestComparison implements TouchComparison.Transfers {
 
     private final int number;
     private final PeerRecord peer;
@@ -42,6 +43,10 @@ final class DigestComparison {
     private final DotSet deadThere;
     /** Dots that the peer does not know. Those that are live here are queued for it, in slices. */
     private final ArrayDeque<Dots> unknownThere = new ArrayDeque<>();
+    /** Null for a peer of protocol level 0, whose touches the {@link TouchRepair} compares. */
+    private @Nullable TouchComparison entries;
+    /** Whether the exchange has to bring each touch that the peer has. */
+    private boolean needsTtls;
 
     /**
      * @param number of the exchange
@@ -64,14 +69,36 @@ final class DigestComparison {
         this.deadThere = deadThere;
     }
 
+    /** Lets the comparison ask the peer about single entries. */
+    void compareEntries(TouchComparison.Parts parts) {
+        entries = new TouchComparison(parts, number, peer.address(), questions, this);
+    }
+
+    @Nullable TouchComparison entries() {
+        return entries;
+    }
+
     /** Creates a check that continues this comparison, and shares its questions. */
     TtlCheck newTtlCheck(boolean awaitsPushes) {
+        needsTtls = true;
         return new TtlCheck(number, peer.address(), map, touches, this, questions, awaitsPushes);
     }
 
-    /** Whether there may be more entries to queue for the peer. */
-    boolean isPushing() {
-        return !unknownThere.isEmpty();
+    /** Whether there may be more entries to queue for the peer, or to ask it about. */
+    boolean hasWork() {
+        return !unknownThere.isEmpty() || entries != null && entries.hasUnasked();
+    }
+
+    /** Whether {@link #advance} could go on in the next slice of the budget. */
+    boolean awaitsBudget() {
+        return !unknownThere.isEmpty() || entries != null && entries.awaitsBudget();
+    }
+
+    void advance(Now now) {
+        if (entries != null) {
+            entries.ask(now);
+        }
+        push(now);
     }
 
     /** Queues no more entries for the peer. */
@@ -186,17 +213,46 @@ final class DigestComparison {
         LongRangeSet theirDead = there.seen().minus(there.live());
 
         LongRangeSet unknownHere = there.live().minus(seen);
-        wanted.addAll(origin, unknownHere);
-        lacks(origin, live.minus(there.seen()));
+        LongRangeSet lacking = live.minus(there.seen());
         deadThere.addAll(origin, theirDead.minus(dead));
-        if (seen.equals(there.seen()) && live.equals(there.live())
+        if (entries != null) {
+            // An expired entry that only one side stores has mostly been freed on the other, and need not travel.
+            LongRangeSet doubtful = map.lapsed().freed(origin, unknownHere);
+            doubtful.addAll(map.dots().expired(origin, lacking));
+            unknownHere.removeAll(doubtful);
+            lacking.removeAll(doubtful);
+            if (!pullOnly && mayDifferInTouches(there, live, first, last)) {
+                doubtful.addAll(live.intersect(there.live()));
+            }
+            entries.add(origin, doubtful);
+        } else if (seen.equals(there.seen()) && live.equals(there.live())
                 && there.digest() != map.dots().rangeDigest(origin, first, last)) {
             touches.begin(peer.address(), number, origin, there.first());
         }
+        wanted.addAll(origin, unknownHere);
+        lacks(origin, lacking);
+    }
+
+    /**
+     * Whether to compare the entries of a range that both nodes have. The peer's digest tells whether they differ,
+     * unless it has other entries too. The next exchange can tell then, if nothing waits for this one.
+     */
+    private boolean mayDifferInTouches(RangeState there, LongRangeSet live, long first, long last) {
+        if (!there.live().minus(live).isEmpty()) {
+            return needsTtls;
+        }
+        return !there.live().isEmpty() && there.digest()
+                != map.dots().rangeDigestAs(there.origin(), first, last, there.seen(), live.minus(there.live()));
+    }
+
+    @Override
+    public void wants(Dot dot) {
+        wanted.add(dot);
     }
 
     /** Notes numbers that the peer does not know. It will get those that are live here. */
-    void lacks(Origin origin, LongRangeSet numbers) {
+    @Override
+    public void lacks(Origin origin, LongRangeSet numbers) {
         map.expiry().retained().onMissingAtPeer(origin, numbers);
         if (!pullOnly && !numbers.isEmpty()) {
             unknownThere.add(new Dots(origin, numbers));
@@ -204,7 +260,7 @@ final class DigestComparison {
     }
 
     /** Queues a slice of the entries that the peer lacks, as far as its queue has space. One range may hold millions. */
-    void push(Now now) {
+    private void push(Now now) {
         int slice = budget.left(now) / WorkBudget.PUSH_WORK;
         int left = slice;
         while (left > 0 && !unknownThere.isEmpty()) {
@@ -229,9 +285,8 @@ final class DigestComparison {
     private boolean push(Now now, Origin origin, LongRangeSet live) {
         for (int run = 0; run < live.rangeCount(); run++) {
             for (long number = live.first(run); number <= live.last(run); number++) {
-                Dot dot = new Dot(origin, number);
-                Entry entry = map.dots().entry(dot);
-                if (entry != null && !disseminator.pushTo(now, peer.origin(), map.key(entry.keyBytes()), dot)) {
+                Entry entry = map.dots().entry(new Dot(origin, number));
+                if (entry != null && !disseminator.pushTo(now, peer.origin(), entry)) {
                     return false;
                 }
             }

@@ -17,6 +17,7 @@ import io.grapevine.protocol.ReplicationMessage.OriginQuery;
 import io.grapevine.protocol.ReplicationMessage.PullAnswer;
 import io.grapevine.protocol.ReplicationMessage.RangeDigests;
 import io.grapevine.protocol.ReplicationMessage.RangeState;
+import io.grapevine.protocol.ReplicationMessage.TouchAnswer;
 import io.grapevine.replication.common.DigestServer;
 import io.grapevine.replication.common.DotSet;
 import io.grapevine.replication.common.ReplicationCounters;
@@ -40,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  * in slices. An exchange that ends before the last step applies no removals (docs/CONCEPTS.md, "Anti-entropy repair"). The peer learns this
  * node's removals from an exchange of its own.
  *
- * <p>If readiness or a {@link Resync} waits for the exchange, a {@link TtlCheck} and a second fetch follow.
+ * <p>Missed touches are repaired during the comparison ({@link TouchComparison}). If readiness or a {@link Resync} waits
+ * for the exchange, a {@link TtlCheck} follows.
  */
 public final class DigestExchange implements PullListener {
 
@@ -113,6 +115,12 @@ public final class DigestExchange implements PullListener {
         questions = new ExchangeQuestions(peer.address(), wire);
         comparison = new DigestComparison(number, peer, pullOnly, touches, map, digestServer, disseminator, budget, questions, wanted, deadThere);
         questions.add(new BirthQuery(number, 0, 0, 0, 0));
+    }
+
+    /** Lets the exchange use a {@link TouchComparison}, if the peer can. To be called before {@link #start}. */
+    public DigestExchange comparingEntries(TouchComparison.Parts parts) {
+        comparison.compareEntries(parts);
+        return this;
     }
 
     /** Lets the exchange end with a {@link TtlCheck}. To be called before {@link #start}. */
@@ -194,19 +202,29 @@ public final class DigestExchange implements PullListener {
             return;
         }
         if (ttls != null && questions.count() < openCount) {
-            ttls.add(there);
+            ttls.add(now, there);
         }
         learned |= !deadThere.isEmpty();
         continueComparing(now);
+    }
+
+    void onTouches(Now now, TouchAnswer answer) {
+        TouchComparison entries = comparison.entries();
+        if (entries != null && (step == Step.COMPARE || step == Step.CHECK_TTLS)) {
+            entries.onAnswer(now, answer);
+            learned |= entries.hasLearned();
+            continueComparing(now);
+            checkTtls(now);
+        }
     }
 
     private void continueComparing(Now now) {
         if (step != Step.COMPARE) {
             return;
         }
-        comparison.push(now);
+        comparison.advance(now);
         questions.send(now);
-        if (questions.count() == 0 && !comparison.isPushing()) {
+        if (questions.count() == 0 && !comparison.hasWork()) {
             step = Step.WAIT_TO_FETCH;
             awaitDeltas(now);
         }
@@ -226,8 +244,13 @@ public final class DigestExchange implements PullListener {
         }
         step = Step.FETCH;
         for (Dots dots : wanted.list()) {
-            LongRangeSet seen = map.dots().seen(dots.origin(), dots.numbers().first(0), dots.numbers().highest());
-            LongRangeSet live = map.dots().live(dots.origin(), dots.numbers().first(0), dots.numbers().highest());
+            LongRangeSet seen = new LongRangeSet();
+            LongRangeSet live = new LongRangeSet();
+            // Range by range, because millions of other entries may lie between two wanted ones.
+            dots.numbers().forEachRange((first, last) -> {
+                seen.addAll(map.dots().seen(dots.origin(), first, last));
+                live.addAll(map.dots().live(dots.origin(), first, last));
+            });
             wanted.removeAll(List.of(new Dots(dots.origin(), seen.minus(live))));
             if (fetchTries > 0 && !isRefetching) {
                 wanted.removeAll(List.of(new Dots(dots.origin(), live)));
@@ -429,7 +452,7 @@ public final class DigestExchange implements PullListener {
         if (step != Step.CHECK_TTLS || ttls == null) {
             return;
         }
-        comparison.push(now);
+        comparison.advance(now);
         if (ttls.advance(now)) {
             wanted.addAll(ttls.unconfirmed().list());
             isRefetching = true;
@@ -475,7 +498,7 @@ public final class DigestExchange implements PullListener {
             case BEGIN, COMPARE, CLOSE, CHECK_TTLS -> {
                 long next = Deadlines.earlier(
                         questions.nextWakeupNanos(), ttls == null ? Deadlines.NEVER : ttls.nextWakeupNanos());
-                yield comparison.isPushing() ? Deadlines.earlier(budget.nextNanos(), next) : next;
+                yield comparison.awaitsBudget() ? Deadlines.earlier(budget.nextNanos(), next) : next;
             }
             case WAIT_TO_FETCH, FETCH -> untilNanos;
             case APPLY_REMOVALS -> budget.nextNanos();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Repairs missed touches. Where an exchange finds a range in which both nodes have the same live entries and other digests, they send each other the digests of
+ * Repairs missed touches with a peer of protocol level 0. Where an exchange finds a range in which both nodes have the same live entries and other digests, they send each other the digests of
  * its 32 parts, and then the ttls of the entries in those that differ. Each keeps the later touch.
  *
  * <p>What gets lost is found again by the next exchange. A node that is not ready makes sure with a {@link TtlCheck}.

@@ -20,14 +20,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The last step of an exchange that readiness waits for: finds the entries whose TTL the peer may know better. A touch
- * has no dot, so it shows in the digest of a range only after all other differences have been repaired.
- *
- * <p>The check therefore compares the ranges that differed once more, and starts a {@link TouchRepair} for those that
- * still do. Nothing confirms that repair, so the exchange fetches the entries of the parts that differ.
+ * The last step of an exchange that readiness waits for: finds the entries whose TTL the peer may know better.
  *
  * <p>An entry that the peer lacks may have expired there after a shorter TTL. The peer reports that when it receives
- * the entry, so such ranges are compared again until the peer has the entry, or the entry has expired here too.
+ * the entry, so such ranges are compared again until the peer has the entry, or the entry has expired here too. A
+ * {@link TouchComparison} then repairs what still differs.
+ *
+ * <p>A peer of protocol level 0 has not compared its touches yet. For it, the check covers every range that differed,
+ * and starts a {@link TouchRepair} for those that still do. Nothing confirms that repair, so the exchange fetches the
+ * entries of the parts that differ.
  */
 final class TtlCheck {
 
@@ -78,8 +79,9 @@ final class TtlCheck {
     }
 
     /** Notes a range of any level that the comparison has found to differ. */
-    void add(RangeState there) {
-        if (!awaitsPushes && there.live().isEmpty()) {
+    void add(Now now, RangeState there) {
+        boolean hasComparedTouches = comparison.entries() != null;
+        if (!awaitsPushes && (hasComparedTouches || there.live().isEmpty())) {
             return;
         }
         long last = DigestServer.lastNumber(there.level(), there.first());
@@ -91,11 +93,15 @@ final class TtlCheck {
             long leaf = next.first(0) - next.first(0) % DigestServer.LEAF_NUMBERS;
             from = leaf + DigestServer.LEAF_NUMBERS;
             // The peer has no entries in a larger range. That may hold millions here, which are not listed at once.
-            open.put(
-                    new RangeQuery(exchange, there.origin(), 0, leaf),
-                    there.level() > 0
-                            ? LongRangeSet.of(next.first(0), from - 1)
-                            : map.dots().live(there.origin(), next.first(0), from - 1));
+            LongRangeSet held = there.level() > 0
+                    ? LongRangeSet.of(next.first(0), from - 1)
+                    : map.dots().live(there.origin(), next.first(0), from - 1);
+            if (hasComparedTouches && there.level() == 0) {
+                held = unexpired(now, there.origin(), held.minus(there.seen()));
+            }
+            if (!held.isEmpty()) {
+                open.put(new RangeQuery(exchange, there.origin(), 0, leaf), held);
+            }
         }
     }
 
@@ -124,17 +130,22 @@ final class TtlCheck {
                         there.origin(),
                         DigestServer.firstNumber(there.first()),
                         DigestServer.lastNumber(0, there.first()));
+        LongRangeSet common = held.intersect(there.live());
+        TouchComparison entries = comparison.entries();
         if (awaitsPushes && stalledRounds < MAX_STALLED_ROUNDS && !lacking.isEmpty()) {
             if (questions.isAnswered(now, range)) {
                 lackingCount += lacking.size();
                 comparison.lacks(there.origin(), lacking);
             }
-        } else if (digest != there.digest() && !held.minus(there.live()).equals(held)) {
+        } else if (digest != there.digest() && entries == null && !common.isEmpty()) {
             // The question stays open, so it is repeated unless the digests of the parts arrive.
             awaitedParts.add(range);
             touches.begin(peer, exchange, there.origin(), there.first());
         } else if (questions.isAnswered(now, range)) {
             open.remove(range);
+            if (digest != there.digest() && entries != null) {
+                entries.add(there.origin(), common);
+            }
         }
     }
 
@@ -155,7 +166,8 @@ final class TtlCheck {
         while (!unasked.isEmpty() && questions.count() < ExchangeQuestions.MAX_IN_FLIGHT) {
             questions.add(unasked.remove());
         }
-        if (questions.count() > 0) {
+        TouchComparison entries = comparison.entries();
+        if (questions.count() > 0 || entries != null && entries.hasUnasked()) {
             return false;
         } else if (open.isEmpty()) {
             return true;

@@ -50,6 +50,7 @@ public final class Disseminator {
     static final int SENT_TO_ALL = 66;
     /** The hop count of what a relay hands on. It has made one hop. */
     private static final int HANDED_ON = 1;
+    /** Repaired touches use at most this much of a queue, so that they displace no writes of clients. */
     private static final int MAX_PUSHED_BYTES = DeltaQueue.MAX_QUEUED_BYTES / 4;
     /** The most bytes of a dead dot in a datagram, with a share of the headers. */
     private static final int MAX_REMOVAL_BYTES = 48;
@@ -61,6 +62,7 @@ public final class Disseminator {
     private final PeerTable peerTable;
     private final Regions regions;
     private final ActivePeers activePeers;
+    private final RepairBacklog repairs;
     private final ReplicationOutput wire;
     private final ReplicationCounters counters;
     private final Announcements announcements;
@@ -77,6 +79,7 @@ public final class Disseminator {
         this.peerTable = peerTable;
         this.regions = regions;
         this.activePeers = activePeers;
+        repairs = new RepairBacklog(map, activePeers);
         this.wire = wire;
         this.counters = counters;
     }
@@ -336,21 +339,21 @@ public final class Disseminator {
     }
 
     /**
-     * Queues an entry that the peer lacks, as an exchange has found. Exchanges must not delay or displace what clients write, so
-     * they use at most a quarter of the queue. The rest is left to the exchange that the peer starts, or to the next one.
+     * Queues an entry that the peer lacks, as an exchange has found, behind the writes of clients.
      *
      * @return whether there is space for more
      */
-    public boolean pushTo(Now now, Origin peer, Key key, Dot dot) {
+    public boolean pushTo(Now now, Origin peer, Entry entry) {
         PeerState peerState = peerTable.get(peer);
-        if (peerState == null || peerState.fillBytes() >= MAX_PUSHED_BYTES) {
-            return false;
-        }
-        activePeers.offer(now, peerState, new PendingChange(key, dot, List.of(), RemovalCause.OVERWRITTEN, NOT_FORWARDED));
-        return true;
+        return peerState != null && repairs.add(now, peerState, entry);
     }
 
-    /** Queues the ttl of an entry for a peer that may have missed a touch. The limit is that of {@link #pushTo}. */
+    /** Moves the entries of {@link #pushTo} into the queues that have room again. */
+    public void advanceRepairs(Now now) {
+        repairs.advance(now);
+    }
+
+    /** Queues the ttl of an entry for a peer of protocol level 0 that may have missed a touch. */
     public void pushTouch(Now now, PeerState peer, Dot dot) {
         Entry entry = map.dots().entry(dot);
         if (entry != null && peer.fillBytes() < MAX_PUSHED_BYTES) {

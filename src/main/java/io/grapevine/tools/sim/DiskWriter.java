@@ -6,6 +6,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.SnapshotMerge;
+import io.grapevine.crdt.TouchScan;
 import io.grapevine.node.Node;
 import io.grapevine.node.increments.IncrementWriter;
 import io.grapevine.node.increments.NodeLock;
@@ -95,7 +96,9 @@ final class DiskWriter {
                     origin, map.dots().dead(origin, 1, Math.max(1, map.dots().highest(origin)))));
         }
         List<TouchedEntry> expired = new ArrayList<>();
-        map.lapsed().touches().forEach(one -> expired.add(new TouchedEntry(one.dot(), one.touch(), 0)));
+        for (TouchScan scan = map.lapsed().touches(); !scan.isDone(); ) {
+            scan.next(Integer.MAX_VALUE).forEach(one -> expired.add(new TouchedEntry(one.dot(), one.touch(), 0)));
+        }
         if (map.lapsed().isShared()) {
             expired.add(new TouchedEntry(new Dot(map.self(), map.own().issued() + 1), SnapshotMerge.SHARED_MARK, 0));
         }

@@ -195,16 +195,16 @@ final class ActivePeersTest {
         assertThat(result[1]).as("the peer is never idle").isGreaterThan(2 * 22_500);
     }
 
-    /** A peer was away. What it lacks waits for seconds, and clients write a tenth of what it takes. */
+    /** A peer of level 0 was away. The touches that it lacks wait for seconds, and clients write a tenth of what it takes. */
     @Test
     void noAnswerWaitsForWhatAnExchangeHasFound() {
         PeerState peer = side.peerState(2);
         ArrayDeque<AddressedMessage<ReplicationMessage>> atPeer = new ArrayDeque<>();
         long most = 0;
         for (int step = 0; step < 300; step++, now = now.plusNanos(MILLI)) {
-            MapChange lacked = side.put("lacked", new byte[100], VersionedEntry.FOREVER);
-            for (int i = 0; side.disseminator.pushTo(now, peer.origin, lacked.key(), Side.dot(lacked)); i++) {
-                lacked = side.put("lacked " + step + "." + i, new byte[100], VersionedEntry.FOREVER);
+            for (int i = 0; peer.fillBytes() < DeltaQueue.MAX_QUEUED_BYTES / 4; i++) {
+                MapChange lacked = side.put("lacked " + step + "." + i, new byte[100], VersionedEntry.FOREVER);
+                side.disseminator.pushTouch(now, peer, Side.dot(lacked));
             }
             MapChange written = side.put("written " + step, new byte[100], VersionedEntry.FOREVER);
             side.talks.offer(now, peer, new PendingChange(written.key(), Side.dot(written), written.kills(), written.cause(), 0));

@@ -254,8 +254,10 @@ final class DisseminatorTest {
         MapChange put;
         do {
             put = side.put("k" + pushed++, new byte[900], VersionedEntry.FOREVER);
-        } while (side.disseminator.pushTo(NOW, Side.origin(2), put.key(), dot(put)));
-        assertThat(side.peerState(2).queuedBytes()).isLessThan(DeltaQueue.MAX_QUEUED_BYTES / 2);
+        } while (side.disseminator.pushTo(NOW, Side.origin(2), Side.entry(put)));
+        side.disseminator.advanceRepairs(NOW);
+        assertThat(pushed).isBetween(1_000, 3_000);
+        assertThat(side.peerState(2).queuedBytes()).as("bytes ahead of the next write").isLessThan(40 << 10);
         side.disseminator.onOwnWrite(NOW, side.put("mine", "1"));
         assertThat(side.counters.changesDropped).isZero();
     }

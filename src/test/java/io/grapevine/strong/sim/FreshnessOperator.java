@@ -44,6 +44,7 @@ final class FreshnessOperator {
             if (simulator.chance(0.3)) {
                 operator.clients.idle.add(simulator.pick(deployment.running()));
             }
+            ExpiringSessions.start(deployment.cluster, simulator);
             operator.demandNoMarks(() -> operator.clients.run(SECOND));
             for (int left = simulator.random.nextInt(3, 9); left > 0; left--) {
                 operator.causeFault();

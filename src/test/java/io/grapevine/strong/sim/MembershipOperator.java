@@ -59,6 +59,7 @@ final class MembershipOperator {
     private void operate() {
         run.start(servers);
         recover();
+        ExpiringSessions.start(deployment.cluster, simulator);
         do {
             switch (simulator.random.nextInt(18)) {
                 case 0 -> loseServers();

@@ -129,6 +129,7 @@ final class MergedOperator {
     private void operate() {
         members.forEach(Machine::start);
         settle();
+        ExpiringSessions sessions = ExpiringSessions.start(cluster, simulator);
         for (int round = 0; round < ROUNDS; round++) {
             simulator.run(movesOneClockAtATime ? ALL_PROBED_NANOS : IN_SYNC_NANOS);
             clients.setHealthyNodes(running());
@@ -141,6 +142,7 @@ final class MergedOperator {
             act();
             settle();
         }
+        sessions.stopAndAwaitFreeing();
         checkNothingWaits();
         if (!movesClocks) {
             abandonRequests();

@@ -17,6 +17,7 @@ final class Simulator {
     private static final long MAX_EVENTS = 5_000_000;
     private static final long POLL_NANOS = 10 * MILLI;
 
+    final long seed;
     final SplittableRandom random;
     /** Chooses the protocol levels of processes, so that mixed levels leave the other choices of a seed as they are. */
     final SplittableRandom levels;
@@ -31,6 +32,7 @@ final class Simulator {
     private @Nullable Violation violation;
 
     Simulator(long seed) {
+        this.seed = seed;
         random = new SplittableRandom(seed);
         levels = new SplittableRandom(~seed);
     }

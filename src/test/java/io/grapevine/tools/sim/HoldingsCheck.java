@@ -23,7 +23,8 @@ final class HoldingsCheck implements Consumer<Node> {
     private static final Set<String> PROCESSES = Set.of(
             "Absences.since", "AddressBook.seats", "Roster.rows", "Roster.seated", "RosterGossip.unmerged",
             "SeatPlanner.goneSinceNanos", "SeatPlanner.readySinceNanos",
-            "ExpiryHorizon.numbers", "ExpiryRounds.pending", "TouchHandover.transfers",
+            "ExpiryHorizon.numbers", "ExpiryRounds.pending", "TouchHandover.transfers", "OpenRequest.awaited",
+            "RepairBacklog.byPeer",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead",
             "ReplyWaits.unlisted", "Resync.agreedNanos", "Resync.brokenOffBefore",
             "Grantor.holders", "Grants.byName", "Holder.current", "Holder.permitted", "LeaseGroup.peers",
@@ -43,11 +44,18 @@ final class HoldingsCheck implements Consumer<Node> {
      * live entry.
      */
     private static final Set<String> BYTES = Set.of("TtlCheck.open", "TtlCheck.unasked",
-            "RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "ExpiredEntries.entries",
+            "RecentDotsSnapshot.entries", "DigestComparison.unknownThere", "Evictor.stale", "TouchComparison.unasked",
             "LateChanges.uncovered", "LateChanges.beforeArrival", "SparedEntries.published");
 
     private static final Map<String, Integer> MOST = Map.ofEntries(
             Map.entry("ExpiryRounds.absentNames", 5),
+            Map.entry("ExpiryConfirmation.answered", 24),
+            Map.entry("ExpiryConfirmation.open", 24),
+            Map.entry("ExpiryConfirmation.unasked", 1_024),
+            Map.entry("TouchComparison.open", 24),
+            Map.entry("TouchServer.waiting", 256),
+            Map.entry("Transfer.batch", 24),
+            Map.entry("Waiting.repairs", (2 << 20) / 120),
             Map.entry("NodeStreams.rosters", 8),
             Map.entry("RosterGossip.askers", 0),
             Map.entry("RosterGossip.mergedDigests", 64),
