@@ -99,11 +99,18 @@ final class StaleBeginnings {
                 && found.stream().allMatch(value -> value.isExclusive() && value.existsSince() < lastEnd);
         long rank = rank(now, key, isRemoved ? 0 : lastEnd, !(isDocument && hasFoundValue));
         map.hlc().observe(rank);
-        long creation = found.stream()
-                .mapToLong(ValueId::created)
+        long creation = shown.stream()
+                .mapToLong(entry -> creationOf(entry, lastEnd))
                 .max()
                 .orElseGet(() -> map.hlc().tick(now));
         return new Beginning(rank, creation);
+    }
+
+    /** Elements can outlive the removal of their collection, so a put that replaces them dates from after it. */
+    private long creationOf(Entry found, long lastEnd) {
+        long created = map.values().idOf(found).created();
+        boolean isCollection = TypedCopies.typeOf(found).isCollection();
+        return isCollection ? Math.max(Math.max(created, found.timestamp()), lastEnd + 1) : created;
     }
 
     private long lastEnd(Key key, long endedUntil) {

@@ -122,6 +122,27 @@ final class StaleChangeScenario {
         });
     }
 
+    /** The removal does not end the element that was added at the same moment, so it must not end the put either. */
+    @Test
+    void aConditionalPutOverASetThatHasOutlivedARemovalStays() {
+        withCluster(run -> {
+            call(run, 2, "SADD tags old");
+            run.faults.partition(Stories.machines(run, 3), EnumSet.allOf(Protocol.class), 3 * SECOND);
+            call(run, 3, "SADD tags concurrent");
+            call(run, 2, "DEL tags");
+            run.simulator.run(10 * SECOND);
+            assertThat(call(run, 1, "SCARD tags")).isEqualTo(":1");
+            Stories.cutOff(run, 1);
+            call(run, 2, "SADD tags later");
+
+            assertThat(callAll(run, "WATCH tags/MULTI/SET tags replaced/EXEC").get(3)).contains("OK");
+            run.faults.reconnect();
+            run.simulator.run(20 * SECOND);
+
+            assertThat(call(run, 3, "EXISTS tags")).isEqualTo(":1");
+        });
+    }
+
     /** Sends commands that are separated by slashes to node 1, on one connection. */
     private static List<String> callAll(Run run, String commands) {
         List<Operation> all = Stream.of(commands.split("/", -1))
