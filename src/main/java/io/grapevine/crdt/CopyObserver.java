@@ -24,8 +24,12 @@ public interface CopyObserver {
      */
     void onEnded(Entry entry, RemovalCause cause, @Nullable Entry successor);
 
-    /** A client has removed or overwritten an entry with this timestamp, which had expired and was freed. */
-    void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp);
+    /**
+     * A client has removed or overwritten an entry with this timestamp, which had expired and was freed.
+     *
+     * @param isOverwritten whether it was a string, and another string has replaced it
+     */
+    void onLapsedEnded(long keyHash, byte typeLetter, Origin writer, long timestamp, boolean isOverwritten);
 
     /** A copy has ended, and no copy that contains it has taken its place. Other copies of the value are still live. */
     void onEndedBesideOthers(Entry copy);

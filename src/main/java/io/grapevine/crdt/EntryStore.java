@@ -364,6 +364,16 @@ final class EntryStore implements EntrySlots.Owner {
      * @return these dots, after those given
      */
     List<Dot> endExpired(Now now, Key key, List<Dot> dots) {
+        return endExpired(now, key, dots, null);
+    }
+
+    /**
+     * A string that a put replaces counts as overwritten. If it counted as removed, other nodes could end it before
+     * they have the put, and the key would be missing meanwhile.
+     *
+     * @param put null if a client has removed the key
+     */
+    List<Dot> endExpired(Now now, Key key, List<Dot> dots, @Nullable Entry put) {
         if (!hasExpired(key.hash())) {
             return dots;
         }
@@ -372,12 +382,19 @@ final class EntryStore implements EntrySlots.Owner {
             origins.markSeen(lapse.dot());
             all.add(lapse.dot());
             if (copyObserver != null) {
-                copyObserver.onLapsedRemoved(key.hash(), lapse.typeLetter(), lapse.dot().origin(), lapse.timestamp());
+                boolean isOverwritten = put != null && lapse.typeLetter() == put.typeLetter();
+                copyObserver.onLapsedEnded(
+                        key.hash(), lapse.typeLetter(), lapse.dot().origin(), lapse.timestamp(), isOverwritten);
             }
         }
         for (Entry entry : expiredOf(key)) {
             all.add(entry.dot());
-            markDead(now, entry, RemovalCause.REMOVED, null);
+            if (put != null && entry.isPlainValue()) {
+                markDead(now, entry, RemovalCause.OVERWRITTEN, null);
+                onEnded(entry, RemovalCause.OVERWRITTEN, put);
+            } else {
+                markDead(now, entry, RemovalCause.REMOVED, null);
+            }
         }
         return all;
     }

@@ -140,7 +140,7 @@ final class OwnWrites {
         install(now, entry, old);
         List<Dot> kills = siblings.replace(now, others, entry, old == null ? List.of() : List.of(old.dot()));
         if (kind != EntryKind.TYPED && (creation == 0 || followsExpired(now, key, rank))) {
-            kills = entries.endExpired(now, key, kills);
+            kills = entries.endExpired(now, key, kills, entry);
         }
         return new MapChange(key, entry, kills, RemovalCause.OVERWRITTEN, old != null || others.isEmpty() ? old : others.get(0), others);
     }

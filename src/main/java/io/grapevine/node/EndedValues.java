@@ -195,8 +195,12 @@ public final class EndedValues {
                 && values.compare(successor, entry) != 0;
     }
 
-    /** As {@link io.grapevine.crdt.CopyObserver#onLapsedRemoved}. */
-    void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp) {
+    /** As {@link io.grapevine.crdt.CopyObserver#onLapsedEnded}. */
+    void onLapsedEnded(long keyHash, byte typeLetter, Origin writer, long timestamp, boolean isOverwritten) {
+        if (isOverwritten) {
+            removals.putValue(Kind.SUPERSEDED, keyHash, timestamp, timestamp <= lostTimestamp);
+            return;
+        }
         // The version vector of a collection is gone, but it had all that its last writer has added.
         boolean isCollection = TypedCopies.typeOf(typeLetter).isCollection();
         remove(isCollection ? ContentHash.of(keyHash, WHOLE_RUN, writer.low()) : keyHash, timestamp, timestamp);

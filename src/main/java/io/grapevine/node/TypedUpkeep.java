@@ -58,8 +58,8 @@ final class TypedUpkeep implements CopyObserver {
     }
 
     @Override
-    public void onLapsedRemoved(long keyHash, byte typeLetter, Origin writer, long timestamp) {
-        endedValues.onLapsedRemoved(keyHash, typeLetter, writer, timestamp);
+    public void onLapsedEnded(long keyHash, byte typeLetter, Origin writer, long timestamp, boolean isOverwritten) {
+        endedValues.onLapsedEnded(keyHash, typeLetter, writer, timestamp, isOverwritten);
     }
 
     @Override

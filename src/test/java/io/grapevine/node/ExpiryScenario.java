@@ -8,9 +8,11 @@ import static io.grapevine.tools.sim.SimulatedCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.protocol.MessageKind;
+import io.grapevine.replication.Removals;
 import io.grapevine.replication.common.EvictionMode;
 import io.grapevine.testkit.TestSize;
 import io.grapevine.tools.sim.SimulatedCluster;
@@ -136,6 +138,25 @@ final class ExpiryScenario {
                         .isZero();
             }
         }
+    }
+
+    /** A node that gets the record of a removal ends the old value at once, even if it lacks the new one. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 30})
+    void aPutOverAnExpiredStringIsNotRecordedAsARemoval(int secondsAfterExpiry) {
+        SessionCluster sessions = new SessionCluster(SEED, UnaryOperator.identity());
+        sessions.fill(1, number -> SECOND);
+        Member writer = sessions.member(0);
+        Entry old = sessions.entry(writer, 0);
+        sessions.cutOff(sessions.member(2));
+        sessions.cluster.run((1 + secondsAfterExpiry) * SECOND);
+        assertThat(map(writer).dots().state(old.dot())).isNotEqualTo(OrMap.State.DEAD);
+
+        writer.put(key(0), "new");
+
+        assertThat(map(writer).dots().state(old.dot())).isEqualTo(OrMap.State.DEAD);
+        Removals records = writer.node().replication().writes().removals();
+        assertThat(records.get(Removals.Kind.VALUE, old.keyHash())).isZero();
     }
 
     @Test

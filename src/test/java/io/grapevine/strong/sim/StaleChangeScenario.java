@@ -135,7 +135,8 @@ final class StaleChangeScenario {
             Stories.cutOff(run, 1);
             call(run, 2, "SADD tags later");
 
-            assertThat(callAll(run, "WATCH tags/MULTI/SET tags replaced/EXEC").get(3)).contains("OK");
+            assertThat(callAll(run, "WATCH tags/MULTI/SET tags replaced/EXEC").get(3))
+                    .contains("OK");
             run.faults.reconnect();
             run.simulator.run(20 * SECOND);
 
