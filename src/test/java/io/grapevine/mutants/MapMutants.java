@@ -81,8 +81,8 @@ final class MapMutants {
                                 "shown past its deadline")
                         .edit(MAP, "entry == null || entry.isHidden() || entry.isExpired(nowNanos)", "entry == null || entry.isHidden()"),
                 Mutant.of("an expired dot is unknown, not dead", Nets.TTL, "dot states only move forward")
-                        .edit(ENTRIES, "                expire(now, entry);\n            }\n        });",
-                                "                markUnknown(entry);\n            }\n        });"),
+                        .edit(ENTRIES, "        } else {\n            expire(now, entry);",
+                                "        } else {\n            markUnknown(entry);"),
                 Mutant.of("a shed entry counts as dead", Nets.SMALL, "nothing is given up", "lost", "diverged").from(2)
                         .edit(ENTRIES, "        takeOut(entry);\n        origins.markUnknown(entry);",
                                 "        takeOut(entry);\n        origins.markDead(entry);"),

@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How three nodes confirm expiries, repair missed renewals, and make room. {@link ExpiryWorkLaws} counts the work. */
@@ -32,7 +31,7 @@ final class ExpiryScenario {
     @Test
     void allNodesFreeExpiredEntriesTogetherWithinSeconds() {
         SessionCluster sessions = new SessionCluster(SEED, UnaryOperator.identity());
-        sessions.fill(300, number -> SECOND + number * 10 * MILLI);
+        sessions.fill(300, number -> SECOND + number * (10 * MILLI));
         long[] equalNanos = {sessions.cluster.nanos()};
         sessions.cluster.afterEvent = () -> {
             equalNanos[0] = sessions.cluster.equal() ? sessions.cluster.nanos() : equalNanos[0];
@@ -87,9 +86,13 @@ final class ExpiryScenario {
     }
 
     /** With so many, some tags are equal although the touches differ. */
-    @ParameterizedTest
-    @ValueSource(ints = {512, 1_200})
-    void aNodeHasEachMissedRenewalWhenItIsReady(int maxDatagramBytes) {
+    @Test
+    void aNodeHasEachMissedRenewalWhenItIsReady() {
+        missRenewals(512);
+        missRenewals(1_200);
+    }
+
+    private static void missRenewals(int maxDatagramBytes) {
         SessionCluster sessions = new SessionCluster(SEED, given -> withDatagramBytes(given, maxDatagramBytes));
         int count = 6_000;
         sessions.fill(count, number -> DAY);
@@ -176,9 +179,13 @@ final class ExpiryScenario {
     }
 
     /** The writes come before the node has had a turn for the expired entries. */
-    @ParameterizedTest
-    @EnumSource(names = {"ALL_KEYS", "NONE"})
-    void expiredEntriesMakeRoomFirst(EvictionMode mode) {
+    @Test
+    void expiredEntriesMakeRoomFirst() {
+        writeDuringAMassExpiry(EvictionMode.ALL_KEYS);
+        writeDuringAMassExpiry(EvictionMode.NONE);
+    }
+
+    private static void writeDuringAMassExpiry(EvictionMode mode) {
         int count = 20_000;
         long maxBytes = count * 250L;
         SessionCluster sessions = new SessionCluster(

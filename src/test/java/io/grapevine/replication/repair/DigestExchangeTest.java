@@ -32,7 +32,6 @@ import io.grapevine.replication.common.DigestServer;
 import io.grapevine.replication.common.StreamOutput;
 import io.grapevine.replication.receive.PullServer;
 import io.grapevine.replication.receive.RecentDots;
-import io.grapevine.replication.send.DeltaQueue;
 import io.grapevine.store.block.EntryBlock;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -525,15 +524,16 @@ final class DigestExchangeTest {
         for (int i = 0; i < 60_000; i++) {
             here.put("k" + i, "v");
         }
-        int[] queued = new int[1];
+        long[] visits = {here.map.counts().visits()};
         afterTurn = () -> {
-            int count = here.peerState(2).changeCount();
-            mostInATurn = Math.max(mostInATurn, count - queued[0]);
-            queued[0] = count;
+            mostInATurn = Math.max(mostInATurn, here.map.counts().visits() - visits[0]);
+            visits[0] = here.map.counts().visits();
         };
+        long visitsBefore = visits[0];
         run();
-        assertThat(mostInATurn).isBetween(256L, 512L);
-        assertThat(here.peerState(2).queuedBytes()).isBetween(1 << 20, DeltaQueue.MAX_QUEUED_BYTES / 2);
+        assertThat(mostInATurn).isBetween(256L, 1_536L);
+        assertThat(visits[0] - visitsBefore).as("entries that were queued").isBetween(8_000L, 30_000L);
+        assertThat(here.peerState(2).queuedBytes()).isBetween(1, 40 << 10);
         assertThat(here.counters.changesDropped).isZero();
     }
 

@@ -122,14 +122,14 @@ final class StaleChangeScenario {
         });
     }
 
-    /** The removal does not end the element that was added at the same moment, so it must not end the put either. */
+    /** The removal does not end the element that another node added meanwhile, so it must not end the put either. */
     @Test
     void aConditionalPutOverASetThatHasOutlivedARemovalStays() {
         withCluster(run -> {
             call(run, 2, "SADD tags old");
             run.faults.partition(Stories.machines(run, 3), EnumSet.allOf(Protocol.class), 3 * SECOND);
-            call(run, 3, "SADD tags concurrent");
             call(run, 2, "DEL tags");
+            call(run, 3, "SADD tags concurrent");
             run.simulator.run(10 * SECOND);
             assertThat(call(run, 1, "SCARD tags")).isEqualTo(":1");
             Stories.cutOff(run, 1);
