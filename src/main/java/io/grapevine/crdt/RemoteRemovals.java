@@ -42,6 +42,10 @@ public final class RemoteRemovals {
             this.nanos = nanos;
         }
 
+        public long keyHash() {
+            return keyHash;
+        }
+
         public Dot dot() {
             return dot;
         }

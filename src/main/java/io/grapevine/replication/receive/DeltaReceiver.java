@@ -407,7 +407,7 @@ public final class DeltaReceiver {
         } else if (hops != Disseminator.NOT_FORWARDED) {
             vanished.onChanged(now, version, version.leftNanos());
         }
-        if (merge == OrMap.Merge.DEAD && Disseminator.isFirstHop(hops)) {
+        if (merge == OrMap.Merge.DEAD && (Disseminator.isFirstHop(hops) || isAwaitedByTouch(version.dot()))) {
             endOlderIfExpired(now, version);
         }
         // A renewal could still bring an expired entry back, so a removal has to end that too.
@@ -436,6 +436,12 @@ public final class DeltaReceiver {
             onTouch(now, from, touch.at(now));
         }
         earlyDifferences.takeBasedOn(version.dot()).forEach(early -> apply(now, early.from(), early.at(now)));
+    }
+
+    /** Whether a client's touch waits for this entry, which an exchange may bring first. */
+    private boolean isAwaitedByTouch(Dot dot) {
+        EarlyTouch early = earlyTouches.get(dot);
+        return early != null && Disseminator.isFirstHop(early.touch().hops());
     }
 
     /**

@@ -7,6 +7,7 @@ import io.grapevine.crdt.Dot;
 import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.MapChange;
 import io.grapevine.crdt.OrMap;
+import io.grapevine.crdt.RemoteRemovals;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.protocol.ReplicationMessage.Deaths;
@@ -189,7 +190,9 @@ public final class Disseminator {
         }
         List<PeerState> peers = regions.chooseNear(Integer.MAX_VALUE);
         Map<RemovalCause, List<Dot>> byCause = new EnumMap<>(RemovalCause.class);
-        map.remoteRemovals().takeNew().forEach(removed -> byCause.computeIfAbsent(removed.cause(), cause -> new ArrayList<>()).add(removed.dot()));
+        map.remoteRemovals().takeNew().stream()
+                .filter(removed -> !mayBeOverwritten(now, removed))
+                .forEach(removed -> byCause.computeIfAbsent(removed.cause(), cause -> new ArrayList<>()).add(removed.dot()));
         byCause.forEach((cause, dots) -> {
             for (int from = 0; from < dots.size(); from += removalsPerChange()) {
                 List<Dot> some = List.copyOf(dots.subList(from, Math.min(dots.size(), from + removalsPerChange())));
@@ -199,6 +202,12 @@ public final class Disseminator {
             }
         });
         peers.forEach(peerState -> activePeers.awaitQueuedRemovals(now, peerState));
+    }
+
+    /** An exchange does not say why a dot has died. Without the version that replaced it, a peer would lose the key. */
+    private boolean mayBeOverwritten(Now now, RemoteRemovals.Removed removed) {
+        return removed.cause() == RemovalCause.UNKNOWN
+                && !map.typed().versions(removed.keyHash(), now.nanos()).stream().allMatch(Entry::isEmptied);
     }
 
     /**

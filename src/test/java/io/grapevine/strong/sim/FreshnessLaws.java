@@ -63,6 +63,18 @@ final class FreshnessLaws {
         holds(1_076, FreshnessOperator::run);
     }
 
+    /** With this seed, an exchange brings an expired put before the fetch that its touch has begun. */
+    @Test
+    void aTouchEndsTheOlderValueHoweverItsEntryArrives() {
+        holds(2_052, FreshnessOperator::run);
+    }
+
+    /** With this seed, a node hears by an exchange that a copy has died, and then removes another prefix. */
+    @Test
+    void aRemovalByPrefixDoesNotPassOnTheDeathOfAnOverwrittenVersion() {
+        holds(2_062, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {
