@@ -223,7 +223,12 @@ public final class EndedValues {
     }
 
     boolean wasTtlShortened(long keyHash, ValueId value) {
-        return removals.get(Kind.SUPERSEDED, ContentHash.of(keyHash, SHORTENED, 0)) >= value.began();
+        return lastShortened(keyHash) >= value.began();
+    }
+
+    /** When the last value of a key began whose TTL was shortened at a stale node; 0 if there is none. */
+    long lastShortened(long keyHash) {
+        return removals.get(Kind.SUPERSEDED, ContentHash.of(keyHash, SHORTENED, 0));
     }
 
     /** This node has lost a member, or has disconnected from all. That may have happened some seconds ago. */

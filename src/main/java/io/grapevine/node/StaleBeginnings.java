@@ -127,6 +127,8 @@ final class StaleBeginnings {
             }
             latest = Math.max(latest, expired.get(0).began());
         }
+        // After a restart, only this record tells of a value that has expired here and still lives on the peers.
+        latest = Math.max(latest, endedValues.lastShortened(key.hash()));
         for (Entry replaced : live) {
             // A put that keeps a TTL has to rank above that too, and leave a timestamp free for its own successor.
             long began = map.values().idOf(replaced).began();

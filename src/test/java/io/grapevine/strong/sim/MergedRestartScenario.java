@@ -15,6 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What clients see of TTLs and sessions when nodes with disks are stopped or cut off, and return. */
 final class MergedRestartScenario {
@@ -37,6 +39,31 @@ final class MergedRestartScenario {
     @Test
     void theNodeThatStoppedFirstHasAllTtlsAfterARestartOfAll() {
         missTouches(run -> stop(run, List.of(node(run, 3))), run -> restartAll(run, SECOND));
+    }
+
+    /** The other nodes still have the old value with its long TTL, which would beat a new one of a lower rank. */
+    @ParameterizedTest
+    @CsvSource({"SETNX key 7,2", "SETNX key 7,30", "INCRBY key 7,2", "INCRBY key 7,30"})
+    void aKeyThatACutOffNodeCreatesAgainAfterAShorterTtlAndARestartStays(String command, int secondsUntilStop) {
+        simulate(run -> {
+            Stories.call(run, 2, "SET key 1 EX 3600");
+            run.simulator.run(10 * SECOND);
+            Stories.cutOff(run, 1);
+            run.simulator.run(10 * SECOND);
+            Stories.call(run, 1, "PEXPIRE key 500");
+            run.simulator.run(secondsUntilStop * SECOND);
+            stop(run, List.of(node(run, 1)));
+            run.cluster.machines.get(0).start();
+            run.simulator.run(30 * SECOND);
+            assertThat(Stories.call(run, 1, command)).startsWith(":");
+
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+
+            for (int number = 1; number <= 3; number++) {
+                assertThat(Stories.call(run, number, "INCRBY key 0")).isEqualTo(":7");
+            }
+        });
     }
 
     @Test
