@@ -107,15 +107,14 @@ public final class SessionCheck {
             // A later copy of a value that merges may lack what the client has written.
             return known || shown.kind() != EntryKind.TYPED || isGoneEverywhere(now, seen.dot());
         }
-        return known ? hasSurvived(now, shown.dot()) : fetchLater(now, seen.dot());
+        return (known || isGoneEverywhere(now, seen.dot())) && hasSurvived(now, shown.dot());
     }
 
-    private boolean fetchLater(Now now, Dot dot) {
+    private void fetchLater(Now now, Dot dot) {
         if (!fetched && now.nanos() - begunNanos >= FETCH_AFTER_NANOS) {
             fetched = true;
             queries.fetch(now, dot);
         }
-        return false;
     }
 
     /**

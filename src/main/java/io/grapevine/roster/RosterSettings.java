@@ -12,7 +12,7 @@ public record RosterSettings(
         long forgetAfterNanos, boolean expectsPeers, boolean hasFixedPort, boolean reformsGeneratedNames) {
 
     public static final long NEVER = Long.MAX_VALUE;
-    public static final RosterSettings DEFAULT = new RosterSettings(24 * 3_600_000_000_000L, false, false);
+    public static final RosterSettings DEFAULT = new RosterSettings(24 * 3_600_000_000_000L, false, false, true);
 
     public RosterSettings {
         if (forgetAfterNanos <= 0) {

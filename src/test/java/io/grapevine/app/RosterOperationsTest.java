@@ -194,8 +194,9 @@ final class RosterOperationsTest {
             try (var redis = cluster.redis(1)) {
                 redis.pexpire("visits", 1);
             }
-            assertThat(expect(cluster, "doctor", "absent-member", "No command is needed"))
-                    .doesNotContain("keeps 0 B");
+            soon().untilAsserted(() -> assertThat(cluster.run(1, "doctor"))
+                    .contains("absent-member", "No command is needed")
+                    .doesNotContain("keeps 0 B"));
         }
     }
 }

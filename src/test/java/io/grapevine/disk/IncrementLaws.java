@@ -184,7 +184,7 @@ final class IncrementLaws {
                     Files.readAllBytes(machine.generations.newestFirst().get(0)));
             Files.write(SnapshotFiles.changesOf(snapshot), changes);
 
-            long downNanos = random.nextInt(3) * 4 * SECOND;
+            long downNanos = random.nextInt(3) * (4 * SECOND);
             Machine next = new Machine(copy, random.nextLong());
             next.wallMillis = expected.wallMillis + downNanos / MILLI;
             next.load();

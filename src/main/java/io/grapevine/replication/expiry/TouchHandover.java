@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Sends the {@linkplain LapsedDots#touches touches of lapsed dots} to each member that joins. No digest covers them. Without them,
  * a rolling restart would let an absent member bring back an entry whose TTL was shortened.
  *
- * <p>A transfer waits while no other member is absent. The lapsed dots are about to die then, and their touches with
- * them. One batch per peer is in flight, and is repeated each gossip interval until it is
- * acknowledged.
+ * <p>A transfer waits while there are lapsed dots and no other member is absent. They are about to die then, and their
+ * touches with them. One batch per peer is in flight, and is repeated each gossip interval until it is acknowledged.
  */
 public final class TouchHandover {
 
@@ -72,7 +71,7 @@ public final class TouchHandover {
                 all.remove();
                 continue;
             }
-            if (isDone && (transfer.scan == null || peer.isReady()) && isAnotherAbsent(peer)) {
+            if (isDone && (transfer.scan == null || peer.isReady()) && areTouchesLasting(peer)) {
                 transfer.scan = map.lapsed().touches();
                 transfer.isFinal = peer.isReady();
             }
@@ -88,9 +87,13 @@ public final class TouchHandover {
         }
     }
 
-    /** A member that has just returned may still be absent in the roster. */
-    private boolean isAnotherAbsent(PeerState peer) {
-        return rounds.isAnyAbsent() && !rounds.absentNames().equals(List.of(peer.peer().name()));
+    /**
+     * Touches from a snapshot or a peer take no part in rounds, so they stay. A member that has just returned may still
+     * be absent in the roster.
+     */
+    private boolean areTouchesLasting(PeerState peer) {
+        return map.lapsed().count() == 0
+                || rounds.isAnyAbsent() && !rounds.absentNames().equals(List.of(peer.peer().name()));
     }
 
     private void send(PeerState peer, Transfer transfer) {

@@ -73,7 +73,9 @@ final class MergedOperatorLaws {
         "15200491, the model treated a document as ended when only the field of its put was removed",
         "17200272, an expired element missed the renewal of its emptied set, and got it from an old snapshot",
         "17200305, a put counted as keeping a TTL because it had set the same deadline",
-        "31100111, a conditional put ranked above a removal whose record had arrived before the end of its value"
+        "31100111, a conditional put ranked above a removal whose record had arrived before the end of its value",
+        "70000212, a conditional put over a set that had outlived a removal was cancelled by it",
+        "71000198, a session waited for an expired write of which the restarted nodes had no trace"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
