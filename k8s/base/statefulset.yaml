@@ -11,7 +11,8 @@ spec:
   # Start all pods at once. In order, the first pod could wait for peers that have not been created yet.
   podManagementPolicy: Parallel
   # An update replaces one pod at a time. A pod is ready once it has synced with a peer, so no data is lost.
-  # minReadySeconds gives load balancers time to add the new pod before the next one stops.
+  # minReadySeconds gives load balancers time to add the new pod before the next one stops. With Parallel, that needs
+  # Kubernetes 1.34.
   updateStrategy:
     type: RollingUpdate
   minReadySeconds: 10
@@ -93,11 +94,13 @@ spec:
             # Log one JSON object per line, for log collectors. "text" is easier to read.
             - name: GRAPEVINE_LOG
               value: json
-            # From 1.35 on, Kubernetes copies these two labels from the machine to the pod. Both may be empty.
+            # Empty, unless you give the pods this label or add the component "regions". Writes do not wait for other
+            # regions, and some providers label each data center as one.
             - name: POD_REGION
               valueFrom:
                 fieldRef:
-                  fieldPath: metadata.labels['topology.kubernetes.io/region']
+                  fieldPath: metadata.labels['grapevine/region']
+            # From 1.35 on, Kubernetes copies this label from the machine to the pod. It may be empty.
             - name: POD_ZONE
               valueFrom:
                 fieldRef:
@@ -106,7 +109,7 @@ spec:
             - name: GRAPEVINE_URL
               value: http://127.0.0.1:8080
             # After SIGTERM, the pod keeps serving for this long, and asks its clients to reconnect. Raise it if your
-            # load balancer needs longer to drop a pod.
+            # load balancer needs longer to drop a pod, or if you make the readiness probe slower.
             - name: GRAPEVINE_DRAIN
               value: 5s
             # Lets `grapevine doctor` and the alerts report a majority of the pods on one machine.
@@ -162,6 +165,10 @@ spec:
             limits:
               cpu: "2"
               memory: 1Gi
+          # The JVM sizes its heap at its start. Under a lower limit, it would be killed when the cache fills up.
+          resizePolicy:
+            - resourceName: memory
+              restartPolicy: RestartContainer
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -68,12 +68,16 @@ redis:
     masterName: mymaster
 
 # What a pod does while it may lack writes. mark adds the header Grapevine-Stale to its answers.
-# refuse answers 503 and takes the pod out of the Service, so no pod serves merged keys without a majority.
+# refuse answers 503 and takes the pod out of the Service, so no pod serves merged keys without a majority. Use it with disks.
 whenStale: mark
 
 # What a pod does when it keeps delaying the writes of the others. standby takes it out of the Service for a while.
 # With stay, the writes keep waiting for it. Pods with a Redis port always stay.
 whenSlow: standby
+
+# true puts each pod in the region of its machine, with Kubernetes 1.35 or newer. Writes then do not wait for the other
+# regions, so a pod there can give an old answer without the stale mark. Run three pods in each region.
+regions: false
 
 readiness:
   # true takes a pod out of the Service while it has no leader of the strong keys, or is far behind. Its merged keys then get no clients either.

@@ -69,7 +69,9 @@ The hash leaves out strong.initialNodes, so that scaling restarts no pod.
 {{- define "grapevine.readinessQuery" -}}
 {{- $strong := include "grapevine.needsLeader" . | empty | ternary "" "strong=true" }}
 {{- $whenStale := (.Values.config.http).whenStale | default .Values.whenStale | toString }}
-{{- list $strong (eq $whenStale "refuse" | ternary "fresh=true" "") | compact | join "&" }}
+{{- with list $strong (eq $whenStale "refuse" | ternary "fresh=true" "") | compact }}
+  {{- append . "unlessNeeded=true" | join "&" }}
+{{- end }}
 {{- end }}
 
 {{/* Not empty if the pods keep their Raft log on a disk, be it the chart's volume or one of the user's. */}}

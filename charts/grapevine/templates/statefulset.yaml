@@ -109,7 +109,7 @@ spec:
             - name: POD_REGION
               valueFrom:
                 fieldRef:
-                  fieldPath: metadata.labels['topology.kubernetes.io/region']
+                  fieldPath: metadata.labels['{{ .Values.regions | ternary "topology.kubernetes.io" "grapevine" }}/region']
             - name: POD_ZONE
               valueFrom:
                 fieldRef:
@@ -204,6 +204,9 @@ spec:
           {{- end }}
           resources:
             {{- include "grapevine.resources" . | nindent 12 }}
+          resizePolicy:
+            - resourceName: memory
+              restartPolicy: RestartContainer
           volumeMounts:
             - name: config
               mountPath: /etc/grapevine

@@ -1,4 +1,6 @@
 # A stale pod refuses requests for merged keys, and leaves the Service. Use it for clients that ignore Grapevine-Stale.
+# A pod stays ready if the others can form no majority without it, because an update may delete all unready pods at once.
+# Add the component disk as well: see "Rolling updates" in docs/KUBERNETES.md.
 # A node.json of your own needs "whenStale": "${HTTP_WHEN_STALE:-}" in its http section.
 # This component and needs-leader both set the readiness probe, and the one that is listed last wins.
 apiVersion: kustomize.config.k8s.io/v1alpha1
@@ -19,8 +21,8 @@ patches:
           value: refuse
       - op: replace
         path: /spec/template/spec/containers/0/readinessProbe/httpGet/path
-        value: /health/ready?fresh=true
-  # Without a majority no pod is ready, and AlwaysAllow would let a drain evict the last copies of the data.
+        value: /health/ready?fresh=true&unlessNeeded=true
+  # Without a majority no pod may be ready, and AlwaysAllow would let a drain evict the last copies of the data.
   - target:
       kind: PodDisruptionBudget
       name: grapevine

@@ -1324,6 +1324,10 @@ paths:
       parameters:
         - {name: strong, in: query, description: Also requires a leader of strong keys., schema: {type: boolean}}
         - {name: fresh, in: query, description: Also requires that the node is not stale., schema: {type: boolean}}
+        - name: unlessNeeded
+          in: query
+          description: Waives `strong` and `fresh` while the other nodes cannot form a majority without this one.
+          schema: {type: boolean}
       responses:
         '200': {description: The report., content: {application/json: {schema: {$ref: '#/components/schemas/Health'}}}}
         '503':

@@ -304,13 +304,17 @@ public final class ConfigReader {
                 cache.syncWrites());
     }
 
-    /** The size of the file system on which the directory is, or will be created. */
+    /**
+     * The size of the file system on which the directory is, or will be created. It is unlimited without a directory,
+     * and if the file system reports 0 because it does not know its size.
+     */
     private static long diskBytes(@Nullable DiskConfig disk) {
         File directory = disk == null ? null : new File(disk.directory()).getAbsoluteFile();
         while (directory != null && !directory.exists()) {
             directory = directory.getParentFile();
         }
-        return directory == null ? Long.MAX_VALUE : directory.getTotalSpace();
+        long bytes = directory == null ? 0 : directory.getTotalSpace();
+        return bytes == 0 ? Long.MAX_VALUE : bytes;
     }
 
     /** Null if there is no disk section, if its directory is null, or if a value was refused. */

@@ -194,6 +194,11 @@ public final class FreshnessLease implements WritePermit {
                 && now.nanos() - grants.regionUntilNanos() < 0;
     }
 
+    /** Whether a seat replies, with or without a lease. */
+    public boolean isAnsweredBy(Now now, String name) {
+        return grants.hasAnswered(name, now.nanos() - WriteTimeline.LEASE_NANOS - stretchNanos);
+    }
+
     /** Who takes part, as of the last call of {@link #applies}. */
     LeaseGroup group() {
         return group;

@@ -164,6 +164,12 @@ final class Grants {
         return isShorterListPermitted;
     }
 
+    /** Whether a seat has answered a request that was sent after this time. */
+    boolean hasAnswered(String name, long sinceNanos) {
+        Grant grant = byName.get(name);
+        return grant != null && grant.askedNanos - sinceNanos > 0;
+    }
+
     /** How long the last reply of a seat took; {@code Long.MAX_VALUE} if there was none. */
     long roundTripNanos(String name) {
         Grant grant = byName.get(name);

@@ -207,6 +207,11 @@ public final class Node {
         return parts.standby.phase().isOutOfService();
     }
 
+    /** Whether the other seats could serve without this node. */
+    public OtherMajority otherMajority() {
+        return new OtherMajority(parts, members, staleness);
+    }
+
     /** The members as this node sees them. */
     public ClusterMembers members() {
         return members;

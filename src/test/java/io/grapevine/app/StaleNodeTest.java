@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What HTTP clients see of a node that is stale, loading or draining. Each node has threads of its own. */
@@ -242,6 +243,23 @@ final class StaleNodeTest {
             soon().until(() -> call("GET /health/ready?fresh=true", "").contains("isolated one") && ended.isDone());
             ended.join();
         }
+    }
+
+    @ParameterizedTest(name = "of {0} nodes: {1}")
+    @CsvSource({"2, 200", "3, 503"})
+    void theProbeOfTheManifestsFailsOnlyIfTheOthersCanFormAMajority(int size, int status) throws Exception {
+        start(size, config -> config.http().put("whenStale", "refuse"));
+        soon().until(() -> http(0).cluster().at("/roster/names").findValuesAsText("seat").stream()
+                        .filter("in"::equals)
+                        .count()
+                == size);
+        for (int index = 1; index < size; index++) {
+            freeze(index);
+        }
+        soon().until(() -> !isFresh(http(0)));
+        soon().untilAsserted(() -> assertThat(call("GET /health/ready?fresh=true&unlessNeeded=true", ""))
+                .startsWith("http/1.1 " + status));
+        assertThat(call("GET /v1/entries/a", "")).startsWith("http/1.1 503");
     }
 
     @Test

@@ -2,8 +2,11 @@ package io.grapevine.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +46,16 @@ final class MemoryPlanTest {
     void aSmallVolumeLowersTheDefaultUnlessTheUserHasSetTheHeap() {
         assertThat(MemoryPlan.entryBytes(1_024 * MIB, 704 * MIB, 0, 960 * MIB)).isEqualTo(240 * MIB);
         assertThat(MemoryPlan.entryBytes(1_024 * MIB, 800 * MIB, 0, 960 * MIB)).isEqualTo(320 * MIB);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aVolumeThatReportsNoSizeDoesNotLowerTheDefault() throws ConfigException {
+        ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap(NONE);
+
+        assertThat(new File("/proc").getTotalSpace()).isZero();
+        assertThat(maxBytes(reader, ", \"disk\": {\"directory\": \"/proc/data\"}"))
+                .isEqualTo(600 * MIB);
     }
 
     @Test

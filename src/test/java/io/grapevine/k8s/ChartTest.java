@@ -57,6 +57,22 @@ final class ChartTest {
     }
 
     @Test
+    void regionsAreThoseOfTheComponent(@TempDir Path overlay) throws IOException {
+        Programs.require("the component regions", "kubectl");
+        Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
+                kind: Kustomization
+                resources: [%1$s/base]
+                components: [%1$s/components/regions]
+                """, overlay.toRealPath().relativize(Manifests.TOP.toRealPath())));
+        String built = Shell.run(Programs.of("kubectl"), "kustomize", overlay.toString());
+        Manifests chart = Chart.render("grapevine", "--set=regions=true");
+        assertThat(chart.pod().variables())
+                .isEqualTo(new Manifests(Kustomization.documents(built)).pod().variables())
+                .hasEntrySatisfying("POD_REGION", region -> assertThat(region.at("/valueFrom/fieldRef/fieldPath").asText())
+                        .isEqualTo("metadata.labels['topology.kubernetes.io/region']"));
+    }
+
+    @Test
     void theOptionsAreThoseOfTheOverlays(@TempDir Path overlay) throws IOException {
         Files.writeString(overlay.resolve("kustomization.yaml"), String.format("""
                 kind: Kustomization
@@ -105,16 +121,16 @@ final class ChartTest {
     /** Without a leader, all pods fail that probe, and a drain must not take that as leave to evict them all. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            strong.keys=true                                | /health/ready?strong=true | IfHealthyBudget
-            config.strong.keys=true                         | /health/ready?strong=true | IfHealthyBudget
+            strong.keys=true                                | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
+            config.strong.keys=true                         | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
             strong.keys=true,strong.except={stats:}         | /health/ready             | AlwaysAllow
-            config.http.whenStale=refuse                    | /health/ready?fresh=true  | IfHealthyBudget
-            strong.keys=true,whenStale=refuse               | /health/ready?strong=true&fresh=true | IfHealthyBudget
+            config.http.whenStale=refuse                    | /health/ready?fresh=true&unlessNeeded=true | IfHealthyBudget
+            strong.keys=true,whenStale=refuse               | /health/ready?strong=true&fresh=true&unlessNeeded=true | IfHealthyBudget
             strong.keys={bull:}                             | /health/ready             | AlwaysAllow
-            redis.strong=true                               | /health/ready?strong=true | IfHealthyBudget
-            config.redis.strong=true                        | /health/ready?strong=true | IfHealthyBudget
+            redis.strong=true                               | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
+            config.redis.strong=true                        | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
             redis.strong={bull:}                            | /health/ready             | AlwaysAllow
-            redis.strong={bull:},readiness.needsLeader=true | /health/ready?strong=true | IfHealthyBudget
+            redis.strong={bull:},readiness.needsLeader=true | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
             redis.strong=true,readiness.needsLeader=false   | /health/ready             | AlwaysAllow
             """)
     void podsNeedALeaderIfAllKeysAreStrong(String values, String path, String evictionPolicy) {

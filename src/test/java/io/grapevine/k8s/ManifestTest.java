@@ -341,7 +341,7 @@ final class ManifestTest {
         assertThat(config(environment).gossip().host()).isEqualTo("fd00:10::7");
     }
 
-    /** Kubernetes labels pods with their region and zone from 1.35 on. */
+    /** Kubernetes labels pods with their region and zone from 1.35 on. Only the zone is taken unasked. */
     @Test
     void podsTellTheirRegionAndZoneIfTheyKnowThem() throws Exception {
         Map<String, String> environment = environment(Map.of());
@@ -349,12 +349,19 @@ final class ManifestTest {
         for (String kind : List.of("region", "zone")) {
             String variable = "POD_" + kind.toUpperCase(Locale.ROOT);
             assertThat(requireNonNull(pod().variables().get(variable)).at("/valueFrom/fieldRef/fieldPath").textValue())
-                    .isEqualTo("metadata.labels['topology.kubernetes.io/" + kind + "']");
+                    .isEqualTo(kind.equals("zone") ? "metadata.labels['topology.kubernetes.io/zone']"
+                            : "metadata.labels['grapevine/region']");
             environment.put(variable, "eu-1");
         }
         assertThat(config(environment).gossip().labels()).containsExactly("region=eu-1", "zone=eu-1");
         environment.put("POD_ORG", "acme");
         assertThat(config(environment).gossip().labels()).endsWith("org=acme");
+    }
+
+    @Test
+    void aNewMemoryLimitRestartsTheContainer() {
+        assertThat(pod().spec().at("/containers/0/resizePolicy").toString())
+                .isEqualTo("[{\"resourceName\":\"memory\",\"restartPolicy\":\"RestartContainer\"}]");
     }
 
     @Test

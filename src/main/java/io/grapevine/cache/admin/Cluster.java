@@ -134,6 +134,11 @@ public final class Cluster {
         return driver.call((node, now) -> node.roster().reachesMajority());
     }
 
+    /** Whether the other seats cannot form a majority without this node, as far as it knows. */
+    public boolean isNeeded() {
+        return driver.call((node, now) -> !node.otherMajority().mayExist(now));
+    }
+
     /** Whether this node may lack writes that others have acknowledged. Needs no lock. */
     public Staleness staleness() {
         return staleness(driver.nanos());

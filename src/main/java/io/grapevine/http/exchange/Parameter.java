@@ -36,6 +36,7 @@ public enum Parameter {
     STRONG("strong", "false"),
     TOKEN("token"),
     TTL("ttl"),
+    UNLESS_NEEDED("unlessNeeded", "false"),
     VALUES("values", "false"),
     WAIT_SECONDS("waitSeconds");
 

@@ -37,6 +37,7 @@ import static io.grapevine.http.exchange.Parameter.STALE;
 import static io.grapevine.http.exchange.Parameter.STRONG;
 import static io.grapevine.http.exchange.Parameter.TOKEN;
 import static io.grapevine.http.exchange.Parameter.TTL;
+import static io.grapevine.http.exchange.Parameter.UNLESS_NEEDED;
 import static io.grapevine.http.exchange.Parameter.VALUES;
 import static io.grapevine.http.exchange.Parameter.WAIT_SECONDS;
 
@@ -129,7 +130,7 @@ public enum Route {
     CONSOLE(Part.CORE, "/console", Need.NOTHING, page().with(CONDITIONAL)),
     CONSOLE_FILE(Part.CORE, "/console/{file}", Need.NOTHING, page().with(CONDITIONAL)),
     LIVE(Part.CORE, "/health/live", Need.NOTHING, Subject.PROBE, page()),
-    READY(Part.CORE, "/health/ready", Need.NOTHING, Subject.PROBE, page(STRONG, FRESH)),
+    READY(Part.CORE, "/health/ready", Need.NOTHING, Subject.PROBE, page(STRONG, FRESH, UNLESS_NEEDED)),
     METRICS(Part.CORE, "/metrics", Need.METRICS, Subject.PROBE, page()),
     CACHE(Part.DISPERSE, "/cache/{key}", Need.KEY, Subject.ENTRY,
             get().with(RETURNS_VALUE), put().with(BODY), delete()),

@@ -86,7 +86,8 @@ public final class AdminRoutes {
     }
 
     private void ready(HttpExchange exchange) throws BadRequestException {
-        if (exchange.query().isTrue("fresh") && cluster.isSettling(exchange.begunNanos())) {
+        boolean needsLease = exchange.query().isTrue("fresh") || exchange.query().isTrue("unlessNeeded");
+        if (needsLease && cluster.isSettling(exchange.begunNanos())) {
             exchange.staleness().awaitLease(() -> answerReady(exchange));
         } else {
             answerReady(exchange);
@@ -102,6 +103,9 @@ public final class AdminRoutes {
         Staleness staleness = cluster.staleness(exchange.begunNanos());
         if (failure == null && needsFresh && staleness.isStale()) {
             failure = "stale: " + staleness.reason();
+        }
+        if (exchange.query().isTrue("unlessNeeded") && failure != null && cluster.isNeeded()) {
+            failure = null;
         }
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store");
         if (readiness.ready() && failure == null) {

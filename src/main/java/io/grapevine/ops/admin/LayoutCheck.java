@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Finds the layouts of seats in which one failure ends a majority. */
+/** Finds the layouts of seats in which one failure ends a majority, or loses writes. */
 final class LayoutCheck {
 
     private LayoutCheck() {}
@@ -26,7 +26,15 @@ final class LayoutCheck {
             return;
         }
         regions.forEach((region, members) -> {
-            if (members.size() == 2) {
+            if (members.size() == 1 && regions.size() > 1) {
+                findings.add(new Finding(
+                        Check.LONE_REGION,
+                        List.of(members.get(0).name()),
+                        "The node has the only seat of its region, so its writes wait for no other seat, and it can"
+                                + " miss the writes of the others without a stale mark.",
+                        "If the nodes are close together, remove gossip.region. Otherwise run three nodes in each"
+                                + " region. If this one has no clients, use '--ignore lone-region'."));
+            } else if (members.size() == 2) {
                 findings.add(finding(
                         members,
                         "The majority of the region " + region

@@ -6,6 +6,7 @@ import io.grapevine.roster.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,20 @@ final class LayoutCheckTest {
         "aaaa, ''"
     })
     void namesTheLayoutsInWhichOneFailureEndsAMajority(String regions, String advice) {
+        assertThat(examine(regions, Check.FRAGILE_MAJORITY).map(Finding::advice).collect(Collectors.joining()))
+                .isEqualTo(advice);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, ''", "aaa, ''", "ab-, ''", "aaabbb, ''", "abc, n0 n1 n2", "aaabbbc, n6"})
+    void namesEachSeatThatIsAloneInItsRegion(String regions, String names) {
+        assertThat(examine(regions, Check.LONE_REGION)
+                        .flatMap(finding -> finding.nodes().stream())
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(names);
+    }
+
+    private static Stream<Finding> examine(String regions, Check check) {
         List<Row> rows = new ArrayList<>();
         for (String region : regions.split("", regions.length())) {
             Row.Status status = new Row.Status(0, 0, 0, region.replace("-", ""), false);
@@ -34,7 +49,6 @@ final class LayoutCheckTest {
         }
         List<Finding> findings = new ArrayList<>();
         LayoutCheck.examine(rows, findings);
-        assertThat(findings.stream().map(Finding::advice).collect(Collectors.joining()))
-                .isEqualTo(advice);
+        return findings.stream().filter(finding -> finding.code().equals(check.code()));
     }
 }

@@ -80,6 +80,7 @@ final class NodeProcess {
     private Runnable onSaved = () -> {};
     private long savedNanos;
     private boolean isAlive = true;
+    private boolean isDraining;
     private boolean isStopping;
     private boolean isLate;
     private boolean acceptsClients = true;
@@ -201,6 +202,16 @@ final class NodeProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Stops as on SIGTERM with {@code GRAPEVINE_DRAIN}. */
+    void drainAndStop(long drainNanos) {
+        mainThread.execute(() -> {
+            isDraining = true;
+            admin.onDraining();
+            driver.run(Node::announceStop);
+            mainThread.executeAfter(drainNanos, this::stop);
+        });
     }
 
     /** Stops as on SIGTERM. */
@@ -356,6 +367,10 @@ final class NodeProcess {
         return isAlive;
     }
 
+    boolean isDraining() {
+        return isDraining && !isStopping;
+    }
+
     boolean isStopping() {
         return isStopping;
     }
@@ -397,6 +412,11 @@ final class NodeProcess {
     /** Whether the probe that also needs a leader would succeed. */
     boolean isReadyForStrongKeys() {
         return isReady() && strong.probeFailure() == null;
+    }
+
+    /** Whether a probe with {@code unlessNeeded} would waive freshness and the leader. */
+    boolean isNeeded() {
+        return admin.isNeeded();
     }
 
     StrongService strong() {
