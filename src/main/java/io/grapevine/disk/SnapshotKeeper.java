@@ -178,12 +178,16 @@ final class SnapshotKeeper {
         }
     }
 
-    /** The least time between two snapshots that the clock causes. A disk that has failed gets the longest interval. For any thread. */
-    long pauseMillis() {
+    /**
+     * The least time between two snapshots that the clock causes. After a failure it is the longest interval, unless
+     * only a snapshot can save the changes.
+     */
+    private long pauseMillis() {
+        long liveBytes = driver.map().counts().liveBytes();
         if (failing) {
-            return settings.intervalMillis();
+            return needsChangeFile ? settings.pauseMillis(liveBytes) : settings.intervalMillis();
         }
-        return settings.pauseMillis(counters.written() > 0 ? counters.bytes() : driver.map().counts().liveBytes());
+        return settings.pauseMillis(counters.written() > 0 ? counters.bytes() : liveBytes);
     }
 
     /** Reports a disk that hangs, which the writing thread cannot do. For a timer on another thread. */

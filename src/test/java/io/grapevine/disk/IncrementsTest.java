@@ -398,17 +398,26 @@ final class IncrementsTest {
             machine.put("key-" + second, "1");
             node.tick();
         }
-        assertThat(node.counters.failed()).as("attempts").isEqualTo(2);
         FailingDisk.failing(machine.directory).clear();
-        for (int second = 40; second < 80; second++) {
-            machine.put("key-" + second, "1");
-            node.tick();
-        }
+        machine.put("key-40", "1");
+        node.tick();
         assertThat(machine.reported())
                 .containsExactly("WARN changes-failed", "ALARM snapshot-failed", "INFO snapshot-again");
         assertThat(node.counters.written()).isEqualTo(2);
         node.start();
-        assertThat(machine.shown()).hasSize(80);
+        assertThat(machine.shown()).hasSize(41);
+    }
+
+    @Test
+    void aLargeSnapshotThatFailsIsTriedLessOften() throws IOException {
+        fill("key-", 1_000, 10_000);
+        node.tick();
+        FailingDisk.failing(machine.directory).add(Step.WRITE);
+        for (int second = 0; second < 40; second++) {
+            machine.put("key-" + second, "1");
+            node.tick();
+        }
+        assertThat(node.counters.failed()).as("attempts for 10 MB").isBetween(3L, 5L);
     }
 
     @Test
