@@ -9,6 +9,7 @@ import io.grapevine.protocol.EnvelopeCodec;
 import io.grapevine.protocol.MalformedDatagramException;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
+import io.grapevine.protocol.MemberTraits;
 import io.grapevine.protocol.NodeMessage;
 import io.grapevine.protocol.PlainEnvelope;
 import io.grapevine.protocol.RandomMessages;
@@ -31,6 +32,8 @@ final class NodeMutationLaws {
 
     private static final int STRIDE = 4_000;
     private static final long CI_COUNT = (long) TestSize.of(5, 8, 24) * STRIDE;
+    /** A third of the pairs end with a node that has left, so a majority needs more of them. */
+    private static final long LIES_COUNT = (long) TestSize.of(21, 61, 201) * STRIDE;
     private static final int SENDER = 6;
     private static final int MUTANTS_EACH = 6;
     /** The number of a stream that neither node uses. */
@@ -88,7 +91,7 @@ final class NodeMutationLaws {
      */
     @Test
     void invalidMessagesOfAPeerDoNoLastingHarm() {
-        Fuzz fuzz = new Fuzz("NodeMutationLaws#invalidMessagesOfAPeerDoNoLastingHarm", CI_COUNT);
+        Fuzz fuzz = new Fuzz("NodeMutationLaws#invalidMessagesOfAPeerDoNoLastingHarm", LIES_COUNT);
         long[] ends = new long[2];
         fuzz.run(STRIDE, (index, random) -> {
             Talk talk = new Talk(random);
@@ -126,6 +129,8 @@ final class NodeMutationLaws {
             messages = new RandomMessages(
                     new Random(random.nextLong()), List.of(pair.first.node.map().self(), pair.second.node.map().self()));
             heard.add(CODEC.encode(messages.envelope()));
+            // A node that starts exits beside a build that is too old. Mutated bytes still claim such builds.
+            messages.setCommonCapabilities(MemberTraits.OF_EACH_NODE);
             int entries = random.nextInt(60);
             for (int i = 0; i < entries; i++) {
                 write(pair.first);

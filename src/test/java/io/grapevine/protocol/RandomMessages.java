@@ -74,6 +74,7 @@ public final class RandomMessages {
 
     private final RandomGenerator random;
     private final List<Origin> origins = new ArrayList<>();
+    private long commonCapabilities;
 
     public RandomMessages(RandomGenerator random) {
         this(random, List.of());
@@ -86,6 +87,11 @@ public final class RandomMessages {
         for (int i = 0; i < 12; i++) {
             origins.add(i % 2 == 0 && !known.isEmpty() ? known.get(i / 2 % known.size()) : Origin.random(random));
         }
+    }
+
+    /** Gives each member these capabilities besides its random ones. */
+    public void setCommonCapabilities(long capabilities) {
+        commonCapabilities = capabilities;
     }
 
     public Envelope envelope() {
@@ -243,7 +249,8 @@ public final class RandomMessages {
     }
 
     private MemberTraits traits() {
-        return new MemberTraits(chance() ? 0 : count(), list(MemberTraits.MAX_LABELS, () -> "zone=" + random.nextInt()));
+        long capabilities = (chance() ? 0 : count()) | commonCapabilities;
+        return new MemberTraits(capabilities, list(MemberTraits.MAX_LABELS, () -> "zone=" + random.nextInt()));
     }
 
     /** Draws a set of numbers: empty, a few ranges, sparse ones, or up to every second number. */
