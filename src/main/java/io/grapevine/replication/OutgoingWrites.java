@@ -249,11 +249,15 @@ public final class OutgoingWrites {
         shareClock(now);
     }
 
-    /** Sends what the removal of a missing key sends. */
+    /** Does what the removal of a missing key does. An entry that has expired here would be sent in its place. */
     private void removeAtPeers(Now now, Key key, long timestamp) {
         if (map.peek(key, now.nanos()) == null) {
             disseminator.setRemovedKey(key, timestamp);
             disseminator.onRemoving(now, key);
+            MapChange removal = map.removeExpired(now, key);
+            if (removal != null) {
+                onOwnWrite(now, removal);
+            }
             onUnchanged(now, key);
         }
     }

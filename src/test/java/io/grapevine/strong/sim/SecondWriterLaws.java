@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The reader has just stopped hearing the first writer, whose writes have reached only the second one. Once that
@@ -74,6 +75,38 @@ final class SecondWriterLaws {
             });
         }
         assertThat(differences).isEmpty();
+    }
+
+    /** The second writer's touch ends two concurrent puts there, and its removal by prefix follows at once. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aRemovalByPrefixEndsWhatTheReaderShowsBehindAnExpiredEntry(int seed) {
+        holds(TestSize.seed(seed), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 5, false)) {
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                Story story = new Story(ValueType.STRING, List.of(), Step.DELETE_BY_PREFIX);
+                for (int round = 0; round < 30; round++) {
+                    send(run, FIRST, story, Step.PUT, 1);
+                    run.clients.read(500 * MILLI);
+                    simulator.run(simulator.duration(MILLI, 200 * MILLI));
+                    List<Boolean> older = send(run, FIRST, story, Step.PUT, 2);
+                    simulator.run(MILLI / 50);
+                    List<Boolean> newer = send(run, READER, story, Step.PUT, 3);
+                    simulator.run(MILLI / 50);
+                    SimulatedRequest touch = run.clients.requestAt(run.process(SECOND_WRITER));
+                    touch.begin(true, () -> {
+                        values(run, SECOND_WRITER, story).touch(1);
+                        touch.reply(isMarked -> {});
+                    });
+                    simulator.runUntil(() -> !older.isEmpty() && !newer.isEmpty(), 2 * SECOND);
+                    List<Boolean> marks = send(run, SECOND_WRITER, story, Step.DELETE_BY_PREFIX, 0);
+                    simulator.runUntil(() -> !marks.isEmpty(), 2 * SECOND);
+
+                    assertThat(marks).containsExactly(false);
+                    assertThat(values(run, READER, story).read()).as("round %d", round).isNull();
+                }
+            }
+        });
     }
 
     /**
