@@ -103,7 +103,9 @@ final class SecondWriterLaws {
                     simulator.runUntil(() -> !marks.isEmpty(), 2 * SECOND);
 
                     assertThat(marks).containsExactly(false);
-                    assertThat(values(run, READER, story).read()).as("round %d", round).isNull();
+                    assertThat(values(run, READER, story).read())
+                            .as("round %d", round)
+                            .isNull();
                 }
             }
         });
