@@ -92,7 +92,7 @@ public final class BlobService {
         if (!options.condition().allows(shown)) {
             return Future.failedFuture(Manifests.refusal(shown));
         }
-        List<Keeper> ready = node.keepers().stream().filter(Keeper::ready).toList();
+        List<Keeper> ready = node.placement().candidates(key, node.keepers().stream().filter(Keeper::ready).toList());
         if (ready.isEmpty()) {
             return Future.failedFuture(new BlobException(Kind.UNAVAILABLE, "no member that keeps blobs is ready"));
         }

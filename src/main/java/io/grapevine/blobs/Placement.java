@@ -21,6 +21,27 @@ final class Placement {
         hash = KeyedHash.derive(salt, "blobs");
     }
 
+    /**
+     * The members among which a new blob is placed. Those on standby would delay the upload, so they are left out,
+     * unless the blob would then survive the loss of fewer members, or no longer that of a zone.
+     */
+    List<Keeper> candidates(byte[] key, List<Keeper> ready) {
+        List<Keeper> serving = ready.stream().filter(member -> !member.isOnStandby()).toList();
+        if (serving.size() == ready.size() || serving.isEmpty()) {
+            return ready;
+        }
+        boolean isAsRedundant = Shape.of(serving.size()).parity() == Shape.of(ready.size()).parity()
+                && (survivesLossOfZone(key, serving) || !survivesLossOfZone(key, ready));
+        return isAsRedundant ? serving : ready;
+    }
+
+    private boolean survivesLossOfZone(byte[] key, List<Keeper> members) {
+        Shape shape = Shape.of(members.size());
+        Map<String, Integer> perZone = new LinkedHashMap<>();
+        order(key, members).subList(0, shape.columns()).forEach(holder -> perZone.merge(holder.zone(), 1, Integer::sum));
+        return perZone.values().stream().allMatch(count -> count <= shape.parity());
+    }
+
     /** Orders members by how well they suit a key, the best first. Column i belongs to member i; the others take the place of those that fail. */
     List<Keeper> order(byte[] key, List<Keeper> members) {
         long ofKey = hash.hash(key, 0, key.length);

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  */
 public final class Standby {
 
-    /** The steps, in their order. A node that is needed goes on with {@link #RETURNING} at once. */
+    /** The steps, in their order. The {@link StandbyPolicy} can skip from any of them to {@link #RETURNING}. */
     public enum Phase {
         SERVING,
         /** The readiness probe fails, and a load balancer needs some time to notice. */
@@ -41,15 +41,14 @@ public final class Standby {
     }
 
     private static final long REVIEW_NANOS = 100_000_000L;
-    /** A node that runs has an input at least this often. */
-    private static final long MAX_STEP_NANOS = 500_000_000L;
 
     /** The readiness probe of the manifests needs 4 s to fail, and the proxies about a second to hear of it. */
     private static final long MIN_DRAIN_NANOS = 5_000_000_000L;
 
     private static final long DRAIN_MARGIN_NANOS = 1_000_000_000L;
-    private static final long CLOSE_NANOS = 2_000_000_000L;
-    /** A node that gets no lease for this long serves like any stale node. */
+    /** Two seconds in a process that runs. A paused one closes no connections, so time would be the wrong measure. */
+    private static final int CLOSING_REVIEWS = 20;
+    /** A node that has waited for its peers for this long serves anyway, like any stale node. */
     private static final long MAX_RETURN_NANOS = 30_000_000_000L;
 
     private final Membership membership;
@@ -62,6 +61,8 @@ public final class Standby {
     private long drainNanos;
     private Phase phase = Phase.SERVING;
     private long sinceNanos;
+    private int reviewCount;
+    private long steppedBackNanos;
     private long reviewedNanos;
 
     /** @param listener hears of each new phase */
@@ -92,15 +93,11 @@ public final class Standby {
 
     /** To be called after each input. Most calls take constant time. */
     public void advance(Now now) {
-        long passedNanos = now.nanos() - reviewedNanos;
-        if (!isAllowed || passedNanos < REVIEW_NANOS) {
+        if (!isAllowed || now.nanos() - reviewedNanos < REVIEW_NANOS) {
             return;
         }
         reviewedNanos = now.nanos();
-        if (phase == Phase.CLOSING && passedNanos > MAX_STEP_NANOS) {
-            // A paused process closes no connections.
-            sinceNanos += passedNanos;
-        }
+        reviewCount++;
         policy.observe(now);
         Phase next = next(now, now.nanos() - sinceNanos);
         if (next != phase) {
@@ -113,33 +110,43 @@ public final class Standby {
     }
 
     private Phase next(Now now, long lastedNanos) {
-        if (phase != Phase.SERVING && phase != Phase.RETURNING && policy.isNeeded(now)) {
+        boolean isAway = phase != Phase.SERVING && phase != Phase.RETURNING;
+        if (isAway && policy.shouldReturn(now, now.nanos() - steppedBackNanos)) {
             return Phase.RETURNING;
         }
         return switch (phase) {
             case SERVING -> policy.shouldStepBack(now) ? Phase.DRAINING : phase;
             case DRAINING -> lastedNanos >= drainNanos ? Phase.CLOSING : phase;
-            case CLOSING -> lastedNanos >= CLOSE_NANOS ? Phase.EXPIRING : phase;
+            case CLOSING -> reviewCount >= CLOSING_REVIEWS ? Phase.EXPIRING : phase;
             case EXPIRING ->
                 lastedNanos >= WriteTimeline.LEASE_NANOS + 2 * lease.stretchNanos() ? Phase.STANDBY : phase;
-            case STANDBY -> policy.isOver(lastedNanos) ? Phase.RETURNING : phase;
-            case RETURNING -> lastedNanos >= MAX_RETURN_NANOS || !awaitsLease(now) ? Phase.SERVING : phase;
+            case STANDBY -> phase;
+            case RETURNING -> lastedNanos >= MAX_RETURN_NANOS || !awaitsPeers(now) ? Phase.SERVING : phase;
         };
     }
 
-    /** Without a majority there is no lease, and this node may be the last survivor. */
-    private boolean awaitsLease(Now now) {
-        return lease.applies(now) && !lease.isHeld(now) && roster.reachesMajority();
+    /**
+     * Whether the first answers would be marked: for want of a lease, or because writes would wait for a seat that has
+     * just crashed. Without a majority there is no lease, and this node may be the last survivor.
+     */
+    private boolean awaitsPeers(Now now) {
+        return lease.applies(now) && roster.reachesMajority() && (!lease.isHeld(now) || hasSilentSeat(now));
+    }
+
+    private boolean hasSilentSeat(Now now) {
+        return lease.group().seats().names().stream()
+                .anyMatch(name -> membership.peerNamed(name) != null && !lease.isAnsweredBy(now, name));
     }
 
     private void enter(Now now, Phase next) {
         phase = next;
         sinceNanos = now.nanos();
+        reviewCount = 0;
         lease.setSuspended(next == Phase.EXPIRING || next == Phase.STANDBY);
         membership.setCapability(now, MemberTraits.OUT_OF_SERVICE, next.isOutOfService());
         membership.setCapability(now, MemberTraits.ON_STANDBY, next == Phase.STANDBY);
-        if (next == Phase.STANDBY) {
-            policy.onStandby(now);
+        if (next == Phase.DRAINING) {
+            steppedBackNanos = now.nanos();
         } else if (next == Phase.RETURNING) {
             lease.keepFor(now, FreshnessLease.IDLE_NANOS);
         } else if (next == Phase.SERVING) {

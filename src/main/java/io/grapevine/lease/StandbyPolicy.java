@@ -11,19 +11,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Decides when this node goes on {@link Standby}, and when it returns. */
+/**
+ * Decides when this node goes on {@link Standby}, and when it returns.
+ *
+ * <ul>
+ * <li>A slow node steps back, unless it is needed, or a seat has entered service within the <b>quiet time</b>.
+ * <li>It returns when it is no longer slow, when it is needed, or after five minutes.
+ * <li>If a node is slow in the quiet time that another one's return has begun, that standby has not helped: a heavy
+ *     client has probably moved here, and would move on. This node's quiet time then grows to five minutes.
+ * </ul>
+ */
 final class StandbyPolicy {
 
-    /** No node goes on standby for this long after a seat has started: its JVM is cold, and an update may go on. */
-    private static final long START_NANOS = 30_000_000_000L;
-    /** The shortest standby. It doubles with each repetition. */
-    private static final long MIN_STANDBY_NANOS = 30_000_000_000L;
+    /** After a start or a return, a JVM is cold or its clients have yet to come, and a rolling update may go on. */
+    private static final long QUIET_NANOS = 30_000_000_000L;
     /** Even a node that is still slow returns after this time, because an unready pod halts a rolling update. */
-    private static final long MAX_STANDBY_NANOS = 300_000_000_000L;
-    /** It then serves for long enough that the update goes on. */
-    private static final long MIN_SERVICE_NANOS = 15_000_000_000L;
-    /** A standby after this much service is no repetition. */
-    private static final long FORGET_NANOS = 1_800_000_000_000L;
+    private static final long MAX_NANOS = 300_000_000_000L;
 
     private static final int SEATS_PER_STANDBY = 3;
 
@@ -33,18 +36,16 @@ final class StandbyPolicy {
     /** The last run of each seat that has been ready. */
     private final Map<String, Origin> readyRuns = new LinkedHashMap<>();
 
-    private boolean isSlow;
-    private long notBeforeNanos;
-    private long returnedNanos;
-    /** The least time of the current or last standby; 0 before the first. */
-    private long standbyNanos;
+    private long quietUntilNanos;
+    private long outOfServiceCount;
+    /** Whether the quiet time follows a standby during which this node has served. */
+    private boolean hasTakenOverClients;
 
     StandbyPolicy(Membership membership, FreshnessLease lease, SlowMembers slow, Now now) {
         this.membership = membership;
         this.lease = lease;
         this.slow = slow;
-        notBeforeNanos = now.nanos() + START_NANOS;
-        returnedNanos = now.nanos();
+        quietUntilNanos = now.nanos() + QUIET_NANOS;
     }
 
     /** To be called several times a second, and before the questions. */
@@ -52,7 +53,7 @@ final class StandbyPolicy {
         List<MemberRecord> seats = lease.applies(now) ? livingSeats() : List.of();
         for (MemberRecord seat : seats) {
             if (!seat.origin().equals(readyRuns.get(seat.name()))) {
-                postpone(now, START_NANOS);
+                stayQuiet(now, QUIET_NANOS);
                 if (seat.ready()) {
                     readyRuns.put(seat.name(), seat.origin());
                 }
@@ -60,34 +61,43 @@ final class StandbyPolicy {
         }
         readyRuns.keySet().retainAll(lease.group().seats().names());
 
-        boolean wasSlow = isSlow;
-        isSlow = slow.isConfirmed(membership.self().name());
-        if (isSlow && !wasSlow && seats.stream().anyMatch(this::isOtherOutOfService)) {
-            // The clients that this node has taken over may be the cause, and would make the next node slow.
-            postpone(now, MAX_STANDBY_NANOS);
+        long count = seats.stream().filter(this::isOtherOutOfService).count();
+        boolean hasOtherReturned = count < outOfServiceCount;
+        outOfServiceCount = count;
+        if (!isQuiet(now)) {
+            hasTakenOverClients = hasOtherReturned && !membership.self().can(MemberTraits.OUT_OF_SERVICE);
+        }
+        if (hasTakenOverClients && isSlow()) {
+            hasTakenOverClients = false;
+            stayQuiet(now, MAX_NANOS);
+        } else if (hasOtherReturned) {
+            stayQuiet(now, QUIET_NANOS);
         }
     }
 
-    void onStandby(Now now) {
-        boolean isRepetition = standbyNanos > 0 && now.nanos() - returnedNanos < FORGET_NANOS;
-        standbyNanos = isRepetition ? Math.min(MAX_STANDBY_NANOS, 2 * standbyNanos) : MIN_STANDBY_NANOS;
-    }
-
     void onReturned(Now now) {
-        returnedNanos = now.nanos();
-        postpone(now, MIN_SERVICE_NANOS);
+        stayQuiet(now, QUIET_NANOS);
     }
 
     boolean shouldStepBack(Now now) {
-        return isSlow && now.nanos() - notBeforeNanos >= 0 && membership.self().ready() && !isNeeded(now);
+        return isSlow() && !isQuiet(now) && membership.self().ready() && !isNeeded(now);
     }
 
-    boolean isOver(long lastedNanos) {
-        return lastedNanos >= (isSlow ? MAX_STANDBY_NANOS : standbyNanos);
+    /** @param awayNanos the time since the node has stepped back */
+    boolean shouldReturn(Now now, long awayNanos) {
+        return !isSlow() || awayNanos >= MAX_NANOS || isNeeded(now);
+    }
+
+    private boolean isSlow() {
+        return slow.isConfirmed(membership.self().name());
+    }
+
+    private boolean isQuiet(Now now) {
+        return now.nanos() - quietUntilNanos < 0;
     }
 
     /** Whether the region cannot do without this node. */
-    boolean isNeeded(Now now) {
+    private boolean isNeeded(Now now) {
         MemberRecord self = membership.self();
         if (!lease.applies(now) || !lease.group().hasSeat(self.origin())) {
             return true;
@@ -105,7 +115,11 @@ final class StandbyPolicy {
 
     private boolean isServingPeer(String name) {
         MemberRecord peer = membership.peerNamed(name);
-        return peer != null && peer.ready() && !peer.can(MemberTraits.OUT_OF_SERVICE) && !slow.isConfirmed(name);
+        return peer != null
+                && peer.ready()
+                && !peer.can(MemberTraits.OUT_OF_SERVICE)
+                && !peer.can(MemberTraits.STOPPING)
+                && !slow.isConfirmed(name);
     }
 
     private boolean isOtherOutOfService(MemberRecord member) {
@@ -121,7 +135,7 @@ final class StandbyPolicy {
                 .toList();
     }
 
-    private void postpone(Now now, long nanos) {
-        notBeforeNanos = Deadlines.later(notBeforeNanos, now.nanos() + nanos);
+    private void stayQuiet(Now now, long nanos) {
+        quietUntilNanos = Deadlines.later(quietUntilNanos, now.nanos() + nanos);
     }
 }

@@ -44,13 +44,15 @@ final class LivePeers implements Peers {
         self = driver.call((node, now) -> {
             Origin own = node.members().self().origin();
             for (MemberRecord member : node.members().living()) {
+                boolean isServing = !member.can(MemberTraits.OUT_OF_SERVICE);
                 if (member.origin().equals(own)) {
-                    if (node.readiness(now).ready()) {
+                    if (isServing && node.readiness(now).ready()) {
                         candidates.add(new Candidate<>(own, hash(member)));
                     }
                 } else if (member.can(MemberTraits.SOURCES)) {
                     living.put(member.origin(), member);
-                    if (member.ready() && member.state() == MemberState.ALIVE && !avoided.contains(member.origin())) {
+                    if (isServing && member.ready() && member.state() == MemberState.ALIVE
+                            && !avoided.contains(member.origin())) {
                         candidates.add(new Candidate<>(member.origin(), hash(member)));
                     }
                 }

@@ -16,6 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks on which members the columns of blobs are. */
 class PlacementTest {
@@ -39,6 +41,25 @@ class PlacementTest {
         Collections.shuffle(shuffled, new Random(1));
         for (int i = 0; i < 100; i++) {
             assertThat(placement.order(key(i), shuffled)).isEqualTo(placement.order(key(i), members)).containsExactlyInAnyOrderElementsOf(members);
+        }
+    }
+
+    @ParameterizedTest(name = "{0} members in {1} zones, {2} on standby: {3} candidates")
+    @CsvSource({
+        "1, 0, 1, 1", "2, 0, 1, 2", "3, 0, 1, 2", "3, 3, 1, 2", "4, 0, 1, 4", "5, 0, 1, 4", "6, 3, 2, 4", "9, 0, 1, 9",
+        "10, 0, 1, 9", "15, 3, 1, 14", "15, 3, 5, 15"
+    })
+    void membersOnStandbyGetColumnsOnlyForRedundancy(int count, int zones, int standbyCount, int candidateCount) {
+        List<Keeper> members = members(count, zones);
+        for (int i = 0; i < standbyCount; i++) {
+            Keeper slow = members.get(i * Math.max(1, zones));
+            members.set(members.indexOf(slow),
+                    new Keeper(slow.name(), slow.origin(), slow.address(), slow.zone(), true, slow.self(), true));
+        }
+        for (int i = 0; i < 20; i++) {
+            assertThat(placement.candidates(key(i), members))
+                    .hasSize(candidateCount)
+                    .containsAll(members.stream().filter(member -> !member.isOnStandby()).toList());
         }
     }
 

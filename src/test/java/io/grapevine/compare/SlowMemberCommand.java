@@ -81,7 +81,7 @@ final class SlowMemberCommand extends Comparison {
             List<Host> hosts = Host.behindRelay(namespaces);
             for (int round = 0; round < rounds; round++) {
                 for (Fault fault : faults) {
-                    // Each row has new servers, because a repeated standby lasts longer.
+                    // Each row has new servers, because no node steps back right after a standby.
                     try (GrapevineCopies nodes = new GrapevineCopies(
                             GrapevineCopies.NAME, GrapevineCopies.THIS_BUILD, hosts, scratch.path())) {
                         nodes.setWhenSlow(whenSlow);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.lease.Standby.Phase;
 import io.grapevine.strong.sim.SlowMemberRun.Fault;
 import io.grapevine.strong.sim.SlowMemberRun.Write;
+import io.grapevine.testkit.TestSize;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -68,14 +69,81 @@ final class StandbyScenario {
     }
 
     @Test
-    void eachRepetitionLastsLonger() {
+    void itReturnsWhenItIsNoLongerSlowAndThenServesForTheQuietTime() {
         with(3, run -> {
-            for (int seconds : List.of(30, 60)) {
-                run.cause(Fault.SLOW_LINK, run.machine(SLOW));
-                run.await(SLOW, Phase.STANDBY, 30);
-                run.faults.heal();
-                assertThat(run.await(SLOW, Phase.SERVING, seconds + 3)).isGreaterThan((seconds - 1) * SECOND);
+            run.cause(Fault.SLOW_LINK, run.machine(SLOW));
+            run.await(SLOW, Phase.STANDBY, 20);
+            run.faults.heal();
+            run.await(SLOW, Phase.SERVING, 22);
+            run.cause(Fault.SLOW_LINK, run.machine(SLOW));
+            assertThat(run.await(SLOW, Phase.DRAINING, 32)).isGreaterThan(29 * SECOND);
+        });
+    }
+
+    @Test
+    void aNodeThatHardlyRunsReachesStandby() {
+        with(3, run -> {
+            run.faults.throttle(run.machine(SLOW), 550 * MILLI, 600 * MILLI);
+            run.await(SLOW, Phase.STANDBY, 30);
+            run.run(2);
+            run.run(20);
+            assertThat(atOthers(run)).isNotEmpty().allMatch(write -> write.nanos() < FAST_NANOS && !write.isMarked());
+        });
+    }
+
+    @Test
+    void bothNodesOfASlowZoneStepBack() {
+        with(6, run -> {
+            run.meanGapNanos = 150 * MILLI;
+            run.cause(Fault.SLOW_LINK, run.machine(4));
+            run.run(4);
+            run.cause(Fault.SLOW_LINK, run.machine(5));
+            run.run(25);
+            assertThat(List.of(run.phase(4), run.phase(5))).containsOnly(Phase.STANDBY);
+        });
+    }
+
+    @Test
+    void twoPausesTakeANodeOutOfServiceOnlyUntilItsDelaysHaveDecayed() {
+        with(3, run -> {
+            for (int count = 0; count < 2; count++) {
+                run.operator.process(SLOW).pause(800 * MILLI);
+                run.run(1);
             }
+            run.run(16);
+            assertThat(run.machine(SLOW).isReady()).isTrue();
+        });
+    }
+
+    @Test
+    void itReturnsWhileTheOtherNodesStillDrain() {
+        with(3, run -> {
+            run.cause(Fault.SLOW_LINK, run.machine(SLOW));
+            run.await(SLOW, Phase.STANDBY, 20);
+            run.operator.process(0).drainAndStop(5 * SECOND);
+            run.operator.process(1).drainAndStop(5 * SECOND);
+            run.await(SLOW, Phase.SERVING, 2);
+        });
+    }
+
+    /** The client moves on whenever its node closes the connection. */
+    @ParameterizedTest
+    @EnumSource(names = {"CPU_QUOTA", "LONG_PAUSES"})
+    void aHeavyClientIsPassedOnOnlyOnceInFiveMinutes(Fault fault) {
+        with(3, run -> {
+            int host = 0;
+            int moveCount = 0;
+            run.cause(fault, run.machine(host));
+            for (int second = 0; second < TestSize.of(150, 900); second++) {
+                run.run(1);
+                if (run.phase(host).closesConnections()) {
+                    moveCount++;
+                    host = (host + 1) % 3;
+                    run.faults.heal();
+                    run.cause(fault, run.machine(host));
+                }
+            }
+            assertThat(moveCount).isBetween(1, TestSize.of(1, 3));
         });
     }
 
@@ -86,8 +154,8 @@ final class StandbyScenario {
             run.meanGapNanos = 200 * MILLI;
             run.cause(Fault.SLOW_LINK, run.machine(SLOW));
             run.await(SLOW, Phase.STANDBY, 25);
-            assertThat(run.await(SLOW, Phase.SERVING, 310)).isGreaterThan(290 * SECOND);
-            assertThat(run.await(SLOW, Phase.DRAINING, 20)).isGreaterThan(13 * SECOND);
+            assertThat(run.await(SLOW, Phase.SERVING, 300)).isGreaterThan(280 * SECOND);
+            assertThat(run.await(SLOW, Phase.DRAINING, 35)).isGreaterThan(29 * SECOND);
         });
     }
 
