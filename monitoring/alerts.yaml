@@ -138,6 +138,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has less memory than the other nodes, and drops entries that they keep"
           runbook_url: docs/RUNBOOK.md#grapevineshedding
+      - alert: GrapevineLittleMemory
+        expr: grapevine_little_memory > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} can run out of memory when its cache fills up"
+          runbook_url: docs/RUNBOOK.md#grapevinelittlememory
       - alert: GrapevineStoodStill
         expr: increase(grapevine_pauses_total[10m]) > 0
         labels: { severity: warning }

@@ -24,6 +24,20 @@ tests:
       - { eval_time: 30m, alertname: GrapevineReplicasDiffer }
       - { eval_time: 30m, alertname: GrapevineSnapshotsFail }
 
+  - name: the memory limit of one node is lowered below its heap
+    interval: 1m
+    input_series:
+      - { series: 'grapevine_little_memory{job="g",namespace="shop",instance="a"}', values: "0x20" }
+      - { series: 'grapevine_little_memory{job="g",namespace="shop",instance="b"}', values: "0x4 1x15" }
+    alert_rule_test:
+      - eval_time: 11m
+        alertname: GrapevineLittleMemory
+        exp_alerts:
+          - exp_labels: { job: g, namespace: shop, instance: b, severity: warning }
+            exp_annotations:
+              summary: "b can run out of memory when its cache fills up"
+              runbook_url: docs/RUNBOOK.md#grapevinelittlememory
+
   - name: one member stays slow, and another is slow for a minute
     interval: 1m
     input_series:

@@ -1,5 +1,6 @@
 package io.grapevine.app;
 
+import com.google.common.base.Throwables;
 import io.grapevine.access.ClientCounts;
 import io.grapevine.app.meters.AccessMetrics;
 import io.grapevine.app.meters.DiskMetrics;
@@ -25,6 +26,7 @@ import io.grapevine.cache.admin.Cluster;
 import io.grapevine.config.DiskConfig;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
+import io.grapevine.disk.HeapGuard;
 import io.grapevine.disk.ProcessLock;
 import io.grapevine.disk.RosterSaver;
 import io.grapevine.disk.SnapshotCounters;
@@ -93,6 +95,7 @@ public final class GrapevineNode {
     private final HostPort redisAddress;
     private final HostPort sentinelAddress;
     private final CompletableFuture<String> refusal = new CompletableFuture<>();
+    private volatile int refusalStatus = ExitCodes.FAILED;
     private volatile boolean stopping;
 
     private GrapevineNode(
@@ -163,6 +166,9 @@ public final class GrapevineNode {
         DiskMetrics.bind(all, disk);
         MachineMetrics.bind(all, config.name(), core.deployment().machine(), parts.raftGroup());
         SlowMemberMetrics.bind(all, driver);
+        all.gauge("grapevine.little.memory",
+                "1 if the heap is too small for cache.maxBytes, or too large for the memory limit of the container.",
+                reloader, source -> StartupWarnings.littleMemory(source.loaded()).isEmpty() ? 0 : 1);
         AccessMetrics.bind(all, core.access(), StartupWarnings.isOpen(config));
         HttpsMetrics.bind(all, ports.http());
         FeedMetrics.bind(all, ports.http().feeds());
@@ -253,8 +259,17 @@ public final class GrapevineNode {
                     kept.begin();
                     return join();
                 })
-                .onFailure(e -> refuse("the snapshot could not be loaded: " + Reason.of(e)));
+                .onFailure(this::onLoadFailed);
         return Future.succeededFuture(this);
+    }
+
+    private void onLoadFailed(Throwable failure) {
+        if (Throwables.getRootCause(failure) instanceof HeapGuard.ExhaustedException exhausted) {
+            refusalStatus = ExitCodes.REFUSED;
+            refuse(exhausted.getMessage() + ". The files are unchanged. " + MemoryShares.advise(exhausted.entryBytes()));
+        } else {
+            refuse("the snapshot could not be loaded: " + Reason.of(failure));
+        }
     }
 
     private Future<Void> join() {
@@ -480,5 +495,10 @@ public final class GrapevineNode {
     /** Completes with the reason if the node cannot continue, usually because the cluster refuses it for good. Otherwise it never completes. */
     public CompletionStage<String> refusal() {
         return refusal;
+    }
+
+    /** The exit code that goes with the {@link #refusal}. */
+    int refusalStatus() {
+        return refusalStatus;
     }
 }

@@ -1,5 +1,6 @@
 package io.grapevine.app;
 
+import io.grapevine.config.MemoryPlan;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.net.tls.Parallelism;
 import io.netty.util.internal.PlatformDependent;
@@ -16,6 +17,13 @@ public final class MemoryShares {
                 config.cache().maxBytes(),
                 PlatformDependent.maxDirectMemory(),
                 Parallelism.processors());
+    }
+
+    /** Says how much memory a node needs for entries of this size. */
+    static String advise(long entryBytes) {
+        long limitBytes = MemoryPlan.limitBytesFor(entryBytes);
+        return "Give the container a memory limit of " + (limitBytes >> 20) + " MiB, or start the JVM with -Xmx"
+                + (MemoryPlan.heapBytes(limitBytes) >> 20) + "m";
     }
 
     /** @param limitBytes {@code Long.MAX_VALUE} if there is no limit */

@@ -256,8 +256,7 @@ final class NodeChecks implements LocalNode {
             findings.add(finding(Check.EVICTIONS, "Entries were evicted in the last " + EVICTION_MINUTES + " minutes to stay within " + limit + ".",
                     "If they should stay, " + raise + " For a pure cache, use '--ignore evictions'."));
         }
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        Stream.concat(StartupWarnings.memory(List.of(loaded), heapBytes).stream(), StartupWarnings.limit(heapBytes, MemoryLimit.bytes()).stream())
+        StartupWarnings.littleMemory(loaded)
                 .forEach(warning -> findings.add(finding(Check.LITTLE_MEMORY, "The process can run out of memory: " + warning + ".",
                         "Change one of these sizes before the cache fills up.")));
     }

@@ -4,6 +4,7 @@ import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.WhenSlow;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,14 +20,15 @@ import org.jspecify.annotations.Nullable;
  * @param reloader null if the node cannot reload its config
  * @param leave makes the node leave its cluster, finish the requests in flight and close; blocks until that is done
  * @param drainNanos for how long {@code leave} first goes on serving, while it lets the clients go
+ * @param refusalStatus the exit code that goes with the refusal
  */
 public record RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip, CompletionStage<String> refusal,
-        @Nullable Reloader reloader, Runnable leave, long drainNanos) {
+        @Nullable Reloader reloader, Runnable leave, long drainNanos, IntSupplier refusalStatus) {
 
     /** A node without a drain time. */
     public RunningNode(String name, HostPort http, boolean https, HostPort redis, HostPort sentinel, HostPort gossip,
             CompletionStage<String> refusal, @Nullable Reloader reloader, Runnable leave) {
-        this(name, http, https, redis, sentinel, gossip, refusal, reloader, leave, 0);
+        this(name, http, https, redis, sentinel, gossip, refusal, reloader, leave, 0, () -> ExitCodes.FAILED);
     }
 
     /** Starts a node that does not warm up. */
@@ -52,6 +54,6 @@ public record RunningNode(String name, HostPort http, boolean https, HostPort re
                 node.reloader(), () -> {
                     node.drain(drainNanos).otherwiseEmpty().toCompletionStage().toCompletableFuture().join();
                     started.stop().toCompletableFuture().join();
-                }, drainNanos);
+                }, drainNanos, node::refusalStatus);
     }
 }

@@ -158,6 +158,14 @@ public final class StartupWarnings {
         return !TextEncoding.trim(text).equals(text);
     }
 
+    /** The warnings of {@link #memory} and {@link #limit} for this process. Reads the limit anew, which may change. */
+    static List<String> littleMemory(NodeConfig config) {
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        return Stream.of(memory(List.of(config), heapBytes), limit(heapBytes, MemoryLimit.bytes()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
     /** Returns a warning if the heap is smaller than the nodes may need: 1.25 times maxBytes each, and the copies of other servers' values. */
     public static Optional<String> memory(List<NodeConfig> configs, long heapBytes) {
         double copiesBytes = configs.stream().flatMap(config -> config.sources().stream()).mapToDouble(SourceConfig::maxBytes).sum();

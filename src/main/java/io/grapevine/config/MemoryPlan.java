@@ -27,6 +27,7 @@ public final class MemoryPlan {
     /** The share of the heap for entries if a node may not be alone in it, and in earlier releases. */
     static final int SHARED_HEAP_PERCENT = 40;
 
+    private static final long LIMIT_STEP_BYTES = 64L << 20;
     private static final long SMALL_BELOW_BYTES = 450L << 20;
     /** Classes, compiled code, the compilers, stacks, and a command line that {@code kubectl exec} starts. */
     private static final long JVM_BYTES = 128L << 20;
@@ -64,6 +65,15 @@ public final class MemoryPlan {
         long leftBytes = limit - JVM_BYTES - bufferBytes(limit) - tableBytes;
         long earlierBytes = limit / 100 * EARLIER_HEAP_PERCENT;
         return isSmall(limit) ? Math.min(leftBytes, earlierBytes) : Math.max(leftBytes, earlierBytes);
+    }
+
+    /** The smallest limit, in steps of 64 MiB, under which the default of {@code cache.maxBytes} is at least this. */
+    public static long limitBytesFor(long entryBytes) {
+        long limitBytes = Math.max(MIN_LIMIT_BYTES, entryBytes / LIMIT_STEP_BYTES * LIMIT_STEP_BYTES);
+        while (entryBytes(limitBytes, heapBytes(limitBytes), 0, Long.MAX_VALUE) < entryBytes) {
+            limitBytes += LIMIT_STEP_BYTES;
+        }
+        return limitBytes;
     }
 
     /** Whether a heap is no larger than that of the plan, which the JVM rounds up to its regions. */

@@ -102,8 +102,9 @@ final class SnapshotLoader {
         long ageNanos = LongMath.saturatedAdd(downNanos, last == null ? 0 : last.elapsedNanos());
         IncrementWriter writer =
                 mayContinue && changes.mayBeCut() && ageNanos < MAX_CONTINUED_NANOS ? beginWriter() : null;
+        HeapGuard heap = new HeapGuard(driver, file, outline.head().liveBytes() + changes.validBytes());
         try {
-            if (!merge(file, outline, changes, savedMillis, givenUp)) {
+            if (!merge(file, outline, changes, savedMillis, heap.before(givenUp))) {
                 return false;
             }
             if (writer != null) {

@@ -170,9 +170,11 @@ final class DoctorTest {
             redis.set("more", "v".repeat(1_000));
             expect(cluster, "evictions (node-1): Entries were evicted in the last 10 minutes to stay within cache.maxBytes (64KiB).", "found 1 problem.");
 
+            assertThat(cluster.http(1).metric("grapevine_little_memory")).isZero();
             cluster.edit(1, config -> config.maxBytes(1L << 45));
             assertThat(cluster.run(1, "reload")).contains("node-1: warning: cache.maxBytes needs a heap of more than");
             expect(cluster, "little-memory (node-1): ");
+            assertThat(cluster.http(1).metric("grapevine_little_memory")).isOne();
         }
     }
 

@@ -59,6 +59,13 @@ final class MemoryPlanTest {
     }
 
     @Test
+    void namesTheLimitThatEntriesNeed() {
+        assertThat(MemoryPlan.limitBytesFor(0)).isEqualTo(256 * MIB);
+        assertThat(MemoryPlan.limitBytesFor(422 * MIB)).isEqualTo(1_024 * MIB);
+        assertThat(MemoryPlan.limitBytesFor(423 * MIB)).isEqualTo(1_088 * MIB);
+    }
+
+    @Test
     void aSettingWins() throws ConfigException {
         ConfigReader reader = new ConfigReader(Map.of(), 1_000 * MIB).withWholeHeap(NONE);
 

@@ -28,7 +28,7 @@ public final class NodeGroup {
 
     private final Launcher launcher;
     private final List<RunningNode> nodes = new ArrayList<>();
-    private final CompletableFuture<String> refusal = new CompletableFuture<>();
+    private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
     private boolean starting;
     private boolean left;
     private boolean allLeft = true;
@@ -62,7 +62,8 @@ public final class NodeGroup {
     private synchronized void onStarted(@Nullable RunningNode node) {
         if (node != null) {
             nodes.add(node);
-            node.refusal().thenAccept(reason -> refusal.complete(node.name() + ": " + reason));
+            node.refusal().thenAccept(reason -> refusal.complete(
+                    new Refusal(node.name() + ": " + reason, node.refusalStatus().getAsInt())));
         }
         starting = false;
         notifyAll();
@@ -83,12 +84,15 @@ public final class NodeGroup {
         return List.copyOf(nodes);
     }
 
-    /** Waits until the cluster refuses one of the nodes. Returns its name and the reason. */
-    String awaitRefusal() throws InterruptedException {
+    /** @param text the name of the node, and the reason */
+    record Refusal(String text, int exitStatus) {}
+
+    /** Waits until one of the nodes cannot continue, usually because the cluster refuses it. */
+    Refusal awaitRefusal() throws InterruptedException {
         try {
             return refusal.get();
         } catch (ExecutionException e) {
-            throw new AssertionError("a refusal is a text", e);
+            throw new AssertionError("a refusal never fails", e);
         }
     }
 

@@ -90,8 +90,9 @@ final class NodeRun {
         if (form == LogFormat.TEXT) {
             greet(group, configs.stream().anyMatch(config -> config.access() != null));
         }
-        error("start-failed", "grapevine: " + group.awaitRefusal());
-        return ExitCodes.FAILED;
+        NodeGroup.Refusal refusal = group.awaitRefusal();
+        error("start-failed", "grapevine: " + refusal.text());
+        return refusal.exitStatus();
     }
 
     private static void reload(List<Reloader> reloaders) {
