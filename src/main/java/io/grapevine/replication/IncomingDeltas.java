@@ -33,16 +33,23 @@ public final class IncomingDeltas {
     private final ActivePeers activePeers;
     private final Evictor evictor;
     private final OutgoingWrites writes;
+    private final DeferredAcks.Checks checks;
     private final DeferredAcks deferredAcks = new DeferredAcks();
     private BiConsumer<Now, Dot> removedListener = (now, dot) -> {};
 
     IncomingDeltas(
-            OrMap map, DeltaReceiver deltaReceiver, ActivePeers activePeers, Evictor evictor, OutgoingWrites writes) {
+            OrMap map,
+            DeltaReceiver deltaReceiver,
+            ActivePeers activePeers,
+            Evictor evictor,
+            OutgoingWrites writes,
+            DeferredAcks.Checks checks) {
         this.map = map;
         this.deltaReceiver = deltaReceiver;
         this.activePeers = activePeers;
         this.evictor = evictor;
         this.writes = writes;
+        this.checks = checks;
     }
 
     /** Sets who hears of each dot that a client has removed on another node, once it is dead here. It may write. */
@@ -82,16 +89,21 @@ public final class IncomingDeltas {
             return;
         }
         List<Item> missing = evictor.isFull() ? List.of() : DeferredAcks.unapplied(map, delta);
-        if (missing.isEmpty()) {
+        if (!missing.isEmpty()) {
+            deferredAcks.add(now, peerState, delta, missing);
+            return;
+        }
+        DeferredAcks.Check check = checks.begin(now, peerState, delta);
+        if (check == null) {
             activePeers.onDelta(now, peerState, delta);
         } else {
-            deferredAcks.add(now, peerState, delta, missing);
+            deferredAcks.add(now, peerState, delta, check);
         }
     }
 
     /** Acknowledges the deltas whose missing entries have arrived. To be called after each input. */
     void advance(Now now) {
-        deferredAcks.advance(now, map, deltaReceiver, activePeers);
+        deferredAcks.advance(now, map, deltaReceiver, activePeers, checks);
     }
 
     private boolean holdsAny(Deaths deaths) {

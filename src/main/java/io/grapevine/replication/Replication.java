@@ -49,6 +49,7 @@ import io.grapevine.replication.expiry.ExpiryPeers;
 import io.grapevine.replication.expiry.ExpiryRounds;
 import io.grapevine.replication.expiry.ExpiryTurns;
 import io.grapevine.replication.expiry.TouchHandover;
+import io.grapevine.replication.receive.DeferredAcks;
 import io.grapevine.replication.receive.DeltaReceiver;
 import io.grapevine.replication.receive.EntryFetcher;
 import io.grapevine.replication.receive.PullClient;
@@ -218,7 +219,7 @@ public final class Replication {
         deltaReceiver = new DeltaReceiver(
                 map, replaced, replacedLarge, recentDots, entryFetcher, disseminator, wire, writes::onArrival);
         entryFetcher.setDeltaReceiver(deltaReceiver);
-        deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor, writes);
+        deltas = new IncomingDeltas(map, deltaReceiver, activePeers, evictor, writes, this::checkOtherValues);
         pullServer = new PullServer(
                 map, recentDots, replaced, replacedLarge, moves, wire, payloadBytes, settings.maxBytes());
         streamServer = new StreamServer(map, wire, pullServer);
@@ -561,6 +562,13 @@ public final class Replication {
             bootstrap.stop();
             antiEntropy.retain(true);
         }
+    }
+
+    /** Only nodes that are ready compare keys, and a full one fetches nothing. */
+    private DeferredAcks.@Nullable Check checkOtherValues(Now now, PeerState from, Delta delta) {
+        return from.isReady() && readiness.isReady() && !evictor.isFull()
+                ? OtherValueCheck.of(now, map, queries, from, delta.items())
+                : null;
     }
 
     /** Runs after each input but a write: evicts, continues exchanges, and sends what is due. */

@@ -123,7 +123,8 @@
  *
  * <p>A peer may lack the version that a client's change refers to, and show the one before it. So a touch of an unknown
  * entry is acknowledged only when that has arrived, and a put that arrives expired ends the older versions. A removal
- * names a timestamp before which all versions end. One by prefix sends that for the {@code VanishedKeys} too.
+ * names a timestamp before which all versions end. One by prefix sends that for the {@code VanishedKeys} too. And a
+ * peer that shows another value than the changed one first compares the key with the writer ({@code OtherValueCheck}).
  *
  * <p>A reply waits for each peer that is in sync ({@code ReplyWaits}), but only briefly for one whose process has
  * ended, because its operating system closes its connections at once. A peer that is still copying the data is not

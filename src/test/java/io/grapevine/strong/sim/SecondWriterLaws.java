@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,10 +112,32 @@ final class SecondWriterLaws {
         });
     }
 
-    /**
-     * Each first write alone, and after a random one. An addition follows no end of the value, which is a named limit:
-     * it would begin another value, and the second write would not apply to the one that the reader shows.
-     */
+    /** A comparison takes a second round trip. Each way takes at most one and a half times the latency. */
+    @ParameterizedTest
+    @EnumSource(ValueType.class)
+    void valuesThatBeganOnAllNodesAtOnceAreSoonChangedInOneRoundTrip(ValueType type) {
+        holds(TestSize.seed(1), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                deployment.cluster.network.setLatency(10 * MILLI);
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                run.clients.read(2 * SECOND);
+                Story story = new Story(type, List.of(), Step.ADD);
+                int lateCount = 0;
+                for (int round = 0; round < 20; round++) {
+                    List<List<Boolean>> replies = new ArrayList<>();
+                    for (int node = 0; node < 3; node++) {
+                        replies.add(send(run, node, story, round % 4 == 3 ? Step.LONG_TOUCH : Step.ADD, round + 1));
+                    }
+                    simulator.run(32 * MILLI);
+                    lateCount += round > 0 && replies.contains(List.of()) ? 1 : 0;
+                    run.clients.read(100 * MILLI);
+                }
+                assertThat(lateCount).isZero();
+            }
+        });
+    }
+
+    /** Each first write alone, and after a random one. An addition also follows each end of the value. */
     private static List<Story> stories(Simulator simulator, Step second) {
         List<Story> stories = new ArrayList<>();
         for (ValueType type : ValueType.values()) {
@@ -123,6 +146,9 @@ final class SecondWriterLaws {
                 Step earlier = simulator.pick(first == Step.ADD ? KEEPING : List.of(Step.values()));
                 stories.add(new Story(type, List.of(earlier, first), second));
             }
+            Stream.of(Step.values())
+                    .filter(end -> !KEEPING.contains(end))
+                    .forEach(end -> stories.add(new Story(type, List.of(end, Step.ADD), second)));
         }
         return stories;
     }

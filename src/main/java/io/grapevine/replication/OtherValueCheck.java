@@ -1,0 +1,87 @@
+package io.grapevine.replication;
+
+import io.grapevine.base.Now;
+import io.grapevine.base.Quorum;
+import io.grapevine.base.ValueId;
+import io.grapevine.crdt.Dot;
+import io.grapevine.crdt.Entry;
+import io.grapevine.crdt.OrMap;
+import io.grapevine.protocol.ReplicationMessage.Difference;
+import io.grapevine.protocol.ReplicationMessage.Item;
+import io.grapevine.protocol.ReplicationMessage.Touch;
+import io.grapevine.protocol.ReplicationMessage.Write;
+import io.grapevine.replication.receive.DeferredAcks;
+import io.grapevine.replication.send.Disseminator;
+import io.grapevine.replication.send.PeerState;
+import io.grapevine.store.block.EntryKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the acknowledgement of a client's change while this node shows another value of the same key.
+ *
+ * <p>A third node may have ended that value and begun the changed one, with writes that have reached only the changing
+ * node. The change itself says nothing about that. So this node compares the key with its sender, as a quorum read does.
+ */
+final class OtherValueCheck implements DeferredAcks.Check {
+
+    private final MemberQueries queries;
+    private final List<MajorityRead> reads;
+
+    private OtherValueCheck(MemberQueries queries, List<MajorityRead> reads) {
+        this.queries = queries;
+        this.reads = reads;
+    }
+
+    /** For items that have been applied. Returns null if there is nothing to compare. */
+    static @Nullable OtherValueCheck of(Now now, OrMap map, MemberQueries queries, PeerState from, List<Item> items) {
+        List<MajorityRead> reads = new ArrayList<>(0);
+        for (Item item : items) {
+            Dot dot = changedVersion(item);
+            Entry changed = dot == null ? null : map.dots().entry(dot);
+            if (changed != null && changed.kind() == EntryKind.TYPED && showsOtherValue(now, map, changed)) {
+                reads.add(new MajorityRead(changed.keyHash(), Quorum.of(2, Set.of(from.peer().name()))));
+            }
+        }
+        return reads.isEmpty() ? null : new OtherValueCheck(queries, reads);
+    }
+
+    private static @Nullable Dot changedVersion(Item item) {
+        if (item instanceof Write write) {
+            boolean merges = write.version().kind() == EntryKind.TYPED;
+            return merges && Disseminator.isFirstHop(write.hops()) ? write.version().dot() : null;
+        } else if (item instanceof Touch touch) {
+            return Disseminator.isFirstHop(touch.hops()) ? touch.dot() : null;
+        }
+        return item instanceof Difference difference ? difference.dot() : null;
+    }
+
+    private static boolean showsOtherValue(Now now, OrMap map, Entry changed) {
+        for (Entry version : map.typed().versions(changed.keyHash(), now.nanos())) {
+            if (!version.dot().equals(changed.dot()) && !version.isEmptied()) {
+                ValueId other = map.values().idOf(version);
+                if (!other.isSameValue(map.values().idOf(changed))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public boolean isDone(Now now) {
+        for (int index = reads.size() - 1; index >= 0; index--) {
+            if (queries.isConfirmed(now, reads.get(index))) {
+                queries.end(reads.remove(index));
+            }
+        }
+        return reads.isEmpty();
+    }
+
+    @Override
+    public void cancel() {
+        reads.forEach(queries::end);
+    }
+}
