@@ -17,6 +17,7 @@ import io.grapevine.store.block.EntryKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,8 @@ final class OtherValueCheck implements DeferredAcks.Check {
             Dot dot = changedVersion(item);
             Entry changed = dot == null ? null : map.dots().entry(dot);
             if (changed != null && changed.kind() == EntryKind.TYPED && showsOtherValue(now, map, changed)) {
-                reads.add(new MajorityRead(changed.keyHash(), Quorum.of(2, Set.of(from.peer().name()))));
+                Set<String> sender = new TreeSet<>(List.of(from.peer().name()));
+                reads.add(new MajorityRead(changed.keyHash(), Quorum.of(2, sender)));
             }
         }
         return reads.isEmpty() ? null : new OtherValueCheck(queries, reads);
@@ -51,7 +53,9 @@ final class OtherValueCheck implements DeferredAcks.Check {
     private static @Nullable Dot changedVersion(Item item) {
         if (item instanceof Write write) {
             boolean merges = write.version().kind() == EntryKind.TYPED;
-            return merges && Disseminator.isFirstHop(write.hops()) ? write.version().dot() : null;
+            return merges && Disseminator.isFirstHop(write.hops())
+                    ? write.version().dot()
+                    : null;
         } else if (item instanceof Touch touch) {
             return Disseminator.isFirstHop(touch.hops()) ? touch.dot() : null;
         }

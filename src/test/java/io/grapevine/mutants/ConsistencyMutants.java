@@ -45,7 +45,7 @@ final class ConsistencyMutants {
                 Mutant.ofTest("replies: a retry waits for nobody", "strong.sim.FreshnessLaws", "noUnmarkedAnswerIsOld")
                         .edit("replication/OutgoingWrites.java", "unchanged.add(now, key);", ""),
                 Mutant.ofTest("session: a removal counts where its number was seen", SESSIONS, "aRemoveIsNotFollowedByAnOlderEntryThatANodeStillShows")
-                        .edit(CHECK, "return known ? hasSurvived(now, shown.dot()) : ", "return known || "),
+                        .edit(CHECK, ") && hasSurvived(now, shown.dot());", ");"),
                 Mutant.ofTest("session: a removed entry may be shown again", SESSIONS, "sessionsThatHopBetweenNodesNeverSeeAnythingOlder")
                         .edit(CHECK, "return !seen.ended() || seen.isBefore(everywhereMillis());", "return true;"),
                 Mutant.ofTest("session: an entry that was seen to expire stays refused", SESSIONS,
