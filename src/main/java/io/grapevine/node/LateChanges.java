@@ -269,8 +269,12 @@ final class LateChanges {
                 continue;
             }
             TypedValue value = ofValue.size() == versions.size() ? whole : TypedCopies.merge(ofValue);
-            // A correction would keep a value alive that a later version is about to replace.
-            boolean isReplaced = Collections.disjoint(ofValue, current) && !value.isEmpty() && !whole.isEmpty();
+            // A correction would keep a value alive that a later version is about to replace. A collection that has
+            // only lost elements looks the same, but is not replaced, and may outlive the version that hides the rest.
+            boolean isReplaced = Collections.disjoint(ofValue, current)
+                    && !value.type().isCollection()
+                    && !value.isEmpty()
+                    && !whole.isEmpty();
             if (isReplaced || ofValue.stream().allMatch(Entry::isEmptied)) {
                 continue;
             }

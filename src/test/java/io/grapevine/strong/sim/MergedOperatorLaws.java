@@ -75,7 +75,8 @@ final class MergedOperatorLaws {
         "17200305, a put counted as keeping a TTL because it had set the same deadline",
         "31100111, a conditional put ranked above a removal whose record had arrived before the end of its value",
         "70000212, a conditional put over a set that had outlived a removal was cancelled by it",
-        "71000198, a session waited for an expired write of which the restarted nodes had no trace"
+        "71000198, a session waited for an expired write of which the restarted nodes had no trace",
+        "72000581, a removed field came back in a copy that had only lost another field"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
