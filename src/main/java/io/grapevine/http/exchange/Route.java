@@ -324,7 +324,7 @@ public enum Route {
     }
 
     /** Whether it answers from this node's own copy of the data, so that a stale node marks its responses. */
-    boolean usesLocalCopy() {
+    public boolean usesLocalCopy() {
         boolean isForKeys = isForData() || subject == Subject.KEYS;
         return isForKeys && part != Part.STRONG || part == Part.REDIS || this == CHANGES;
     }
