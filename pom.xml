@@ -564,7 +564,7 @@
           <excludes>
             <exclude>${tests.later}</exclude>
             <!-- ArchitectureTest runs these in one JVM. -->
-            <exclude>**/arch/CoreWallTest.java, **/arch/GateTest.java, **/arch/LayersTest.java, **/arch/ShapeTest.java</exclude>
+            <exclude>**/arch/AdmissionWallTest.java, **/arch/CoreWallTest.java, **/arch/GateTest.java, **/arch/LayersTest.java, **/arch/ShapeTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>

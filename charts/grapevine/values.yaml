@@ -62,6 +62,8 @@ strong:
 redis:
   # Opens port 6379 to all pods of the Kubernetes cluster.
   enabled: false
+  # With refuse, a pod that may lack writes gives Redis clients errors, and leaves the Service. Set whenStale below too.
+  whenStale: mark
   sentinel:
     # Also opens port 26379, where every pod answers as a Redis Sentinel, and port 6380 of the pods, where their clients find one master and its replicas.
     enabled: true
@@ -72,7 +74,7 @@ redis:
 whenStale: mark
 
 # What a pod does when it keeps delaying the writes of the others. standby takes it out of the Service for a while.
-# With stay, the writes keep waiting for it. Pods with a Redis port always stay.
+# With stay, the writes keep waiting for it. Pods with a Redis port stay unless redis.whenStale is refuse.
 whenSlow: standby
 
 # true puts each pod in the region of its machine, with Kubernetes 1.35 or newer. Writes then do not wait for the other

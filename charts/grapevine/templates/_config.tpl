@@ -69,7 +69,9 @@ The hash leaves out strong.initialNodes, so that scaling restarts no pod.
 {{- define "grapevine.readinessQuery" -}}
 {{- $strong := include "grapevine.needsLeader" . | empty | ternary "" "strong=true" }}
 {{- $whenStale := (.Values.config.http).whenStale | default .Values.whenStale | toString }}
-{{- with list $strong (eq $whenStale "refuse" | ternary "fresh=true" "") | compact }}
+{{- $redisWhenStale := (.Values.config.redis).whenStale | default .Values.redis.whenStale | toString }}
+{{- $refuses := or (eq $whenStale "refuse") (and .Values.redis.enabled (eq $redisWhenStale "refuse")) }}
+{{- with list $strong ($refuses | ternary "fresh=true" "") | compact }}
   {{- append . "unlessNeeded=true" | join "&" }}
 {{- end }}
 {{- end }}

@@ -160,6 +160,10 @@ spec:
             - name: HTTP_WHEN_STALE
               value: refuse
             {{- end }}
+            {{- if eq .Values.redis.whenStale "refuse" }}
+            - name: GRAPEVINE_REDIS_WHEN_STALE
+              value: refuse
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

@@ -39,6 +39,7 @@ import io.grapevine.net.link.PeerServices;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeSettings;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.ops.admin.Administration;
 import io.grapevine.ops.metrics.NodeMetrics;
 import io.grapevine.protocol.MemberState;
@@ -316,7 +317,7 @@ public final class GrapevineNode {
         stopping = true;
         lifecycleLog.onStopping();
         long beganNanos = System.nanoTime();
-        core.keys().router().staleChanges().onStopping();
+        driver.staleness().onStop(NodeStatus.Stop.STOPPING);
         driver.run(Node::drain);
         Future<Void> onGossipLoop = ((ContextInternal) gossip.context()).succeededFuture();
         return parts.inTurn(onGossipLoop, NodePart::handOver)
@@ -362,7 +363,7 @@ public final class GrapevineNode {
         }
         stopping = true;
         lifecycleLog.onStopping();
-        core.keys().router().staleChanges().onStopping();
+        driver.staleness().onStop(NodeStatus.Stop.STOPPING);
         return ports.close()
                 .eventually(this::endRosterSaver)
                 .eventually(() -> snapshots == null ? Future.succeededFuture() : snapshots.close())

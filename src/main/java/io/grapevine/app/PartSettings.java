@@ -62,7 +62,7 @@ public final class PartSettings {
         boolean declaresPeers = Objects.requireNonNullElse(strong.initialNodes(), 1) > 1 || strong.voters().size() > 1;
         return new RosterSettings(forgetAfter == null ? RosterSettings.NEVER : forgetAfter.toNanos(),
                 declaresPeers && config.gossip().bootstrapExpect() == null, config.gossip().port() != 0,
-                config.http().whenStale() != WhenStale.REFUSE);
+                config.http().whenStale() != WhenStale.REFUSE && config.redis().whenStale() != WhenStale.REFUSE);
     }
 
     static EvictionMode eviction(CacheConfig config) {

@@ -47,7 +47,7 @@ public record RunningNode(String name, HostPort http, boolean https, HostPort re
         HeapHeadroom.install();
         GrapevineNode node = started.node();
         // Redis clients see no stale mark. Nor does a program that embeds a node, which does not start it here.
-        if (config.gossip().whenSlow() == WhenSlow.STANDBY && !config.redis().enabled()) {
+        if (config.gossip().whenSlow() == WhenSlow.STANDBY && !config.redis().servesStaleAnswers()) {
             node.driver().run((replica, now) -> replica.standby().allow(drainNanos));
         }
         return new RunningNode(config.name(), node.http(), config.http().tls() != null, node.redis(), node.sentinel(), node.gossip(), node.refusal(),

@@ -63,6 +63,7 @@ public final class SharedFields {
         if (redis.enabled()) {
             fields.put("redis.databases", String.valueOf(redis.databases()));
             fields.put("redis.cluster", String.valueOf(redis.cluster()));
+            fields.put("redis.whenStale", redis.whenStale().label());
         }
         if (redis.sentinelPort() != null) {
             fields.put("redis.sentinelName", redis.sentinelName());

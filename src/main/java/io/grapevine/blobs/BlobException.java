@@ -18,7 +18,7 @@ public final class BlobException extends IOException {
         FULL,
         /** Too many blobs are being read and written on this node. */
         BUSY,
-        /** Too few members that keep parts of the blob answer. */
+        /** Too few members that keep parts of the blob answer, or a stale node cannot check a condition. */
         UNAVAILABLE
     }
 

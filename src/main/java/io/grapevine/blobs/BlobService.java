@@ -70,6 +70,7 @@ public final class BlobService {
      * @throws BlobException if the condition does not hold
      */
     public @Nullable Blob remove(byte[] key, BlobCondition condition) throws BlobException {
+        node.manifests().admission().admit(condition);
         return node.manifests().remove(key, condition);
     }
 
@@ -87,6 +88,11 @@ public final class BlobService {
     public Future<BlobUpload> upload(byte[] key, BlobOptions options, long size) {
         if (size > BlobLimits.MAX_BLOB_BYTES) {
             return Future.failedFuture(new BlobException(Kind.TOO_LONG, "a blob has at most " + BlobLimits.MAX_BLOB_BYTES + " bytes, not " + size));
+        }
+        try {
+            node.manifests().admission().admit(options.condition());
+        } catch (BlobException e) {
+            return Future.failedFuture(e);
         }
         Blob shown = find(key);
         if (!options.condition().allows(shown)) {

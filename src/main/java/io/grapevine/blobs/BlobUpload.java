@@ -226,6 +226,8 @@ public final class BlobUpload {
     private Result publish() throws BlobException {
         BlobManifest manifest = new BlobManifest(id, size, options.contentType(), shape.data(), shape.parity(),
                 columns.stream().map(ColumnUpload::holderName).toList(), columns.stream().map(ColumnUpload::root).toList());
+        // The upload may have taken minutes.
+        node.manifests().admission().admit(options.condition());
         Blob before = node.manifests().put(key, manifest, options.ttlNanos(), options.condition());
         return new Result(new Blob(key, manifest, options.ttlNanos(), node.manifests().org()), before == null);
     }

@@ -59,6 +59,8 @@ public final class Blobs {
         }
         notNull("content", content);
         notNull("options", options);
+        // This thread can wait for a lease, and the event loop cannot.
+        service.node().manifests().admission().admit(options.condition());
         Context context = service.newContext();
         BlobUpload upload = await(context, () -> service.upload(utf8, options, -1), BlobUpload::abort);
         boolean done = false;

@@ -55,6 +55,7 @@ final class Manifests implements EntryObserver {
     private static final int PREFIX_BYTES = EntryKind.MANIFEST.key(new byte[0]).length;
 
     private final NodeDriver driver;
+    private final BlobAdmission admission;
     private final Amendments amendments;
     private final Listener listener;
     private final String org;
@@ -71,10 +72,15 @@ final class Manifests implements EntryObserver {
      */
     Manifests(NodeDriver driver, Listener listener, String org) {
         this.driver = driver;
+        this.admission = new BlobAdmission(driver);
         this.listener = listener;
         this.org = org;
         amendments = driver.call((node, now) -> new Amendments(node));
         driver.run((node, now) -> node.map().observers().set(EntryKind.MANIFEST, this));
+    }
+
+    BlobAdmission admission() {
+        return admission;
     }
 
     /** The blob that this node shows; null if there is none. */

@@ -1,6 +1,12 @@
 package io.grapevine.cache;
 
 import io.grapevine.base.WriteAttempt;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.BlockingRequest;
+import io.grapevine.cache.admission.Decision;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.cache.admission.Policy;
+import io.grapevine.cache.admission.WriteScheduler;
 import io.grapevine.cache.keys.KeyText;
 import io.grapevine.cache.threads.KeyQueues;
 import io.grapevine.cache.threads.ReplyGate;
@@ -26,7 +32,7 @@ public final class WriteRouter {
     private final ByteKeyCache cache;
     private final KeyOwners owners;
     private final ReplyGate gate;
-    private final StaleChanges staleChanges;
+    private final Admission admission;
     private final KeyQueues queues = new KeyQueues(Completer.EXECUTOR);
 
     /** What a caller wants done to one key. */
@@ -56,11 +62,27 @@ public final class WriteRouter {
         this.cache = cache;
         this.owners = cache.owners();
         this.gate = new ReplyGate(cache.driver, cache.settings().syncWrites());
-        this.staleChanges = new StaleChanges(cache);
+        this.admission = new Admission(cache.driver, Policy.JAVA, null);
     }
 
-    public StaleChanges staleChanges() {
-        return staleChanges;
+    /** Returns a scheduler for the writes of one event loop. */
+    public WriteScheduler newScheduler() {
+        return new WriteScheduler(cache.driver, gate.syncsWrites());
+    }
+
+    /** Returns the admission of one event loop. */
+    public Admission newAdmission(Policy policy, WriteScheduler scheduler) {
+        return new Admission(cache.driver, policy, scheduler);
+    }
+
+    /** Whether a merged key is missing on this node. */
+    public boolean lacks(byte[] address) {
+        return owners.of(address) == KeyOwner.MERGED && cache.peek(address, cache.nanos()) == null;
+    }
+
+    /** As {@code TypedWrites.conditionally}. */
+    public <T> T conditionally(Supplier<T> change) {
+        return cache.driver.call((node, now) -> node.typedWrites().conditionally(now, change));
     }
 
     /** Decides when the replies to writes may leave. */
@@ -271,10 +293,22 @@ public final class WriteRouter {
         return result != null ? result : await(task);
     }
 
-    /** @param write null if a function or a precondition decides what is written */
+    /**
+     * Admits the write of a program. A thread that may not block neither waits nor is refused.
+     *
+     * @param write null if a function or a precondition decides what is written
+     */
     private void admit(byte[] address, @Nullable EntryWrite write) {
-        if (write == null || write.dependsOnValue()) {
-            staleChanges.admit(address, write != null && write.createsIfMissing());
+        boolean creates = write != null && write.createsIfMissing();
+        if (write != null && !write.dependsOnValue()
+                || admission.tryAdmit(creates ? KeyUse.CREATE : KeyUse.CHANGE, cache.nanos()) != null
+                || !mayWait()) {
+            return;
+        }
+        Supplier<KeyUse> use = () -> owners.of(address) != KeyOwner.MERGED ? KeyUse.NONE
+                : creates && lacks(address) ? KeyUse.CREATE : KeyUse.CHANGE;
+        if (new BlockingRequest(admission, KeyUse.CHANGE, use).await() != Decision.RUN) {
+            throw new UnavailableException(Admission.BEHIND);
         }
     }
 

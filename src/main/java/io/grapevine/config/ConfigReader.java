@@ -212,7 +212,15 @@ public final class ConfigReader {
                 section.text("sentinelName", RedisConfig.DEFAULT_SENTINEL_NAME, RedisConfig::isSentinelName, RedisConfig.SENTINEL_NAME_ALLOWED),
                 section.flag("moveClients", false),
                 section.numberOrNull("rolePort", HttpConfig.PORT),
-                section.duration("scriptTimeLimit", RedisConfig.DEFAULT_SCRIPT_SECONDS + "s", RedisConfig.SCRIPT_TIME_LIMIT));
+                section.duration("scriptTimeLimit", RedisConfig.DEFAULT_SCRIPT_SECONDS + "s", RedisConfig.SCRIPT_TIME_LIMIT),
+                redisWhenStale(section));
+    }
+
+    private static WhenStale redisWhenStale(ConfigSection section) {
+        WhenStale ofVariable = section.variableOrNull(WhenStale.REDIS_VARIABLE, WhenStale::of, WhenStale.ALLOWED);
+        WhenStale otherwise = Objects.requireNonNullElse(ofVariable, WhenStale.MARK);
+        return Objects.requireNonNullElse(
+                section.choiceOrNull("whenStale", otherwise.label(), WhenStale::of, WhenStale.ALLOWED), otherwise);
     }
 
     /** Null if there is no tls section, if it names no files, or if a value was refused. */

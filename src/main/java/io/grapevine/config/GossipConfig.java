@@ -51,8 +51,9 @@ import org.jspecify.annotations.Nullable;
  *     Null stands for {@code never}.
  * @param generatedName whether the node's name may change at its next start. Such a node does not count towards a
  *     majority while three others do. Default false, unless Grapevine has generated the name.
- * @param whenSlow what the node does when it keeps delaying the writes of the others. A node that has a Redis port or
- *     runs inside a Java program always stays. Default: the variable {@code GRAPEVINE_WHEN_SLOW}, or else {@code stay}.
+ * @param whenSlow what the node does when it keeps delaying the writes of the others. A node that runs inside a Java
+ *     program always stays, and so does one whose Redis port serves stale answers.
+ *     Default: the variable {@code GRAPEVINE_WHEN_SLOW}, or else {@code stay}.
  */
 public record GossipConfig(
         String host,

@@ -34,12 +34,14 @@ import org.jspecify.annotations.Nullable;
  * @param rolePort a second Redis port (TCP), on which the node shows itself as the master or as a replica, and which the sentinels name; 0 to 65,535, and 0 means
  *     any free port. Default null: there is none.
  * @param scriptTimeLimit how long a script may run before it is aborted and undone, 10 ms to 8 s. Default 5 s.
+ * @param whenStale whether a stale node serves the merged keys on this port, or answers with errors. Redis has no mark.
+ *     Default: the variable {@code GRAPEVINE_REDIS_WHEN_STALE}, or else {@code mark}.
  */
 public record RedisConfig(
         String host, @Nullable Integer port, boolean tls, List<String> atomic, @Nullable String notifyKeyspaceEvents, @Nullable Integer eventLoops,
         int databases, boolean cluster, @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
         boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients, @Nullable Integer rolePort,
-        Duration scriptTimeLimit) {
+        Duration scriptTimeLimit, WhenStale whenStale) {
 
     static final String ATOMIC_ALLOWED = "a key prefix that is not empty";
     static final String PREFIX_ALLOWED =
@@ -120,6 +122,17 @@ public record RedisConfig(
                 sentinelName, moveClients, rolePort, Duration.ofSeconds(DEFAULT_SCRIPT_SECONDS));
     }
 
+    /** With the default for stale nodes. */
+    public RedisConfig(String host, @Nullable Integer port, boolean tls, List<String> atomic,
+            @Nullable String notifyKeyspaceEvents, @Nullable Integer eventLoops, int databases, boolean cluster,
+            @Nullable HostPort advertise, List<String> oneWriter, @Nullable String oneWriterAcks, List<String> strong,
+            boolean strongEviction, @Nullable Integer sentinelPort, String sentinelName, boolean moveClients,
+            @Nullable Integer rolePort, Duration scriptTimeLimit) {
+        this(host, port, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, advertise, oneWriter,
+                oneWriterAcks, strong, strongEviction, sentinelPort, sentinelName, moveClients, rolePort,
+                scriptTimeLimit, WhenStale.MARK);
+    }
+
     public RedisConfig {
         strong = List.copyOf(strong);
         atomic = List.copyOf(atomic);
@@ -195,11 +208,17 @@ public record RedisConfig(
     RedisConfig forTest() {
         return port == null ? this
                 : new RedisConfig("127.0.0.1", 0, tls, atomic, notifyKeyspaceEvents, eventLoops, databases, cluster, null, oneWriter, oneWriterAcks, strong,
-                        strongEviction, sentinelPort == null ? null : 0, sentinelName, moveClients, rolePort == null ? null : 0, scriptTimeLimit);
+                        strongEviction, sentinelPort == null ? null : 0, sentinelName, moveClients, rolePort == null ? null : 0, scriptTimeLimit,
+                        whenStale);
     }
 
     public boolean enabled() {
         return port != null;
+    }
+
+    /** Whether clients of this port can get a stale answer, which they cannot tell from a fresh one. */
+    public boolean servesStaleAnswers() {
+        return enabled() && whenStale == WhenStale.MARK;
     }
 
     /** The port; 0 for any free one, or if there is none. */

@@ -3,14 +3,16 @@ package io.grapevine.config;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What the HTTP port does with an answer that may lack acknowledged writes. */
+/** What a port does with an answer that may lack acknowledged writes. */
 public enum WhenStale {
-    /** It sends the answer, with {@code Grapevine-Stale: true}. */
+    /** It sends the answer, over HTTP with {@code Grapevine-Stale: true}. */
     MARK,
-    /** It sends 503 instead, or 504 if the request has written. For clients that do not read that header. */
+    /** It sends an error instead. For clients that do not read that header, and for Redis clients. */
     REFUSE;
 
     static final String ALLOWED = "mark or refuse";
+    /** Sets the default for Redis, so that manifests can still run a release that does not know that field. */
+    static final String REDIS_VARIABLE = "GRAPEVINE_REDIS_WHEN_STALE";
 
     /** The value with this name; null if there is none. */
     static @Nullable WhenStale of(String name) {

@@ -7,6 +7,7 @@ import io.grapevine.node.Datagram;
 import io.grapevine.node.Frame;
 import io.grapevine.node.Node;
 import io.grapevine.node.NodeEvent;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.node.StreamCommand;
 import io.grapevine.protocol.SessionCodec;
 import io.grapevine.replication.SyncWait;
@@ -79,7 +80,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         this.counters = new DriverCounters(outbox);
         this.failures = new CoreFailures(node.name(), counters);
         this.events = new EventQueue(failures);
-        this.staleness = new StalenessView(node.staleness());
+        this.staleness = new StalenessView(node.staleness(), clock.now());
         this.notBeforeNanos = clock.now().nanos();
         this.latestNanos = notBeforeNanos;
         this.sleepLimit = new SleepLimit(notBeforeNanos);
@@ -275,6 +276,17 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     /** Whether the node may lack writes that others have acknowledged. Needs no lock. */
     public StalenessView staleness() {
         return staleness;
+    }
+
+    /** The node's status after its last input. Its readiness may be a moment older. Needs no lock. */
+    public NodeStatus status() {
+        return staleness.status();
+    }
+
+    /** As {@link #status}, with the readiness of this moment. It waits while the node stands still. */
+    public NodeStatus currentStatus() {
+        run((n, now) -> n.staleness().sampleReadiness(now));
+        return status();
     }
 
     /** Returns when {@link #staleness} reflects all inputs so far. */

@@ -2,6 +2,9 @@ package io.grapevine.driver;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import io.grapevine.lease.Standby;
+import io.grapevine.node.NodeStatus;
+import io.grapevine.node.Readiness;
 import io.grapevine.node.Staleness;
 import io.grapevine.node.StalenessCheck;
 import java.util.ArrayList;
@@ -10,49 +13,56 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A node's {@link Staleness}, for threads that answer clients without its lock. The driver updates it after each input.
- *
- * <p>"Fresh" has a deadline. A process that resumes after a pause finds it passed, so its event loops hold or mark the
- * requests that have waited in their sockets, even before the gossip loop has noticed the pause. Thread-safe.
+ * Publishes a node's {@link NodeStatus} after each input, for threads that answer clients without its lock, and wakes
+ * the requests that wait for a change of it. Thread-safe.
  */
 public final class StalenessView {
-
     /** The deadline moves only in such steps, and requests are noted only so often, to spare the CPU caches. */
-    private static final long STEP_NANOS = 20_000_000L;
-
+    public static final long STEP_NANOS = 20_000_000L;
     /** Requests do not wait for a lease at a node that has been catching up for this long. */
     private static final long MAX_SETTLING_NANOS = 2_000_000_000L;
     /** The same for the changes of missing keys, which are refused from then on. */
     private static final long MAX_CATCH_UP_NANOS = 10_000_000_000L;
-
     /** After a pause, the event loops have read what waited in the sockets within this time. */
     private static final long BACKLOG_NANOS = 10_000_000_000L;
-
-    private record State(
-            Staleness staleness, Staleness reported, long untilNanos, boolean expectsLease, boolean releasesClients) {}
 
     private final StalenessCheck check;
     /** The requests that wait for a lease. Guarded by the node's lock. */
     private final List<Runnable> waiting = new ArrayList<>();
-    /** The changes that wait until the node has caught up. Guarded by the node's lock. */
-    private final List<Runnable> waitingChanges = new ArrayList<>();
+    /** The changes that wait until the node has caught up. A stop ends their wait without the node's lock. */
+    private final Queue<Runnable> waitingChanges = new ConcurrentLinkedQueue<>();
 
     private final Queue<Runnable> settled = new ConcurrentLinkedQueue<>();
+
     private volatile boolean isEnabled;
-    private volatile State state = new State(Staleness.FRESH, Staleness.FRESH, Deadlines.NEVER, false, false);
+    /** Replaced under this object's monitor. */
+    private volatile NodeStatus status;
+
     private volatile long requestNanos = Deadlines.NEVER;
-    private volatile boolean isFarBehind;
-    private volatile long backlogUntilNanos = Deadlines.NEVER;
+    private long backlogUntilNanos = Deadlines.NEVER;
     private long notedRequestNanos = Deadlines.NEVER;
     private long catchingUpSinceNanos = Deadlines.NEVER;
 
-    StalenessView(StalenessCheck check) {
+    StalenessView(StalenessCheck check, Now now) {
         this.check = check;
+        this.status = new NodeStatus(
+                check.isLoading(now),
+                NodeStatus.Stop.NONE,
+                check.lastReadiness(),
+                check.standbyPhase(),
+                Staleness.FRESH,
+                Staleness.FRESH,
+                Deadlines.NEVER,
+                false,
+                false,
+                Deadlines.NEVER,
+                Deadlines.NEVER,
+                false);
     }
 
     // ---- for the driver
 
-    /** Until this is called, the view says "fresh". */
+    /** Until this is called, the status says "fresh". */
     void enable() {
         isEnabled = true;
     }
@@ -89,16 +99,24 @@ public final class StalenessView {
      * @param pauseNanos from when on the process counts as paused; {@code NEVER} if the gossip loop does not run
      */
     void update(Now now, long pauseNanos) {
-        if (isEnabled) {
-            publish(now, pauseNanos);
-        }
-        if (!waiting.isEmpty() && !(state.expectsLease && state.staleness.isStale())) {
+        publish(now, pauseNanos);
+        NodeStatus current = status;
+        if (!waiting.isEmpty()
+                && !(current.expectsLease() && current.staleness().isStale())) {
             settled.addAll(waiting);
             waiting.clear();
         }
-        if (!waitingChanges.isEmpty() && (isFarBehind || at(now.nanos()) != Staleness.CATCHING_UP)) {
-            settled.addAll(waitingChanges);
-            waitingChanges.clear();
+        if (!waitingChanges.isEmpty()
+                && (current.isFarBehind()
+                        || current.stop() == NodeStatus.Stop.STOPPING
+                        || current.stalenessAt(now.nanos()) != Staleness.CATCHING_UP)) {
+            settleChanges();
+        }
+    }
+
+    private void settleChanges() {
+        for (Runnable change = waitingChanges.poll(); change != null; change = waitingChanges.poll()) {
+            settled.add(change);
         }
     }
 
@@ -110,22 +128,47 @@ public final class StalenessView {
     }
 
     private void publish(Now now, long pauseNanos) {
-        Staleness staleness = check.forAnswers(now);
+        Staleness staleness = isEnabled ? check.forAnswers(now) : Staleness.FRESH;
         Staleness reported = staleness.isStale() ? check.judge(now) : staleness;
-        long untilNanos = reported.isStale() ? Deadlines.NEVER : check.freshUntilNanos(now, pauseNanos);
-        long behindNanos = pauseNanos == Deadlines.NEVER ? Long.MAX_VALUE : timeCatchUp(now, reported);
-        if (isFarBehind != (behindNanos >= MAX_CATCH_UP_NANOS)) {
-            isFarBehind = behindNanos >= MAX_CATCH_UP_NANOS;
-        }
+        long untilNanos = !isEnabled || reported.isStale() ? Deadlines.NEVER : check.freshUntilNanos(now, pauseNanos);
+        long behindNanos = !isEnabled || pauseNanos == Deadlines.NEVER ? Long.MAX_VALUE : timeCatchUp(now, reported);
+        boolean isFarBehind = behindNanos >= MAX_CATCH_UP_NANOS;
         boolean expectsLease = behindNanos < MAX_SETTLING_NANOS && check.expectsLease(now);
-        boolean releasesClients = (reported.isStale() && !expectsLease || check.isUnready()) && check.knowsOtherNodes();
-        State old = state;
-        if (staleness != old.staleness
-                || reported != old.reported
-                || expectsLease != old.expectsLease
-                || releasesClients != old.releasesClients
-                || !isAbout(old.untilNanos, untilNanos)) {
-            state = new State(staleness, reported, untilNanos, expectsLease, releasesClients);
+        Readiness readiness = check.lastReadiness();
+        Standby.Phase standby = check.standbyPhase();
+        boolean releasesClients = isEnabled
+                && (reported.isStale() && !expectsLease || !readiness.ready() || standby.isOutOfService())
+                && check.knowsOtherNodes();
+        boolean isLoading = check.isLoading(now) || staleness == Staleness.LOADING;
+        NodeStatus old = status;
+        if (isLoading == old.isLoading()
+                && readiness.ready() == old.readiness().ready()
+                && readiness.reason().equals(old.readiness().reason())
+                && standby == old.standby()
+                && staleness == old.staleness()
+                && reported == old.reported()
+                && isAbout(old.freshUntilNanos(), untilNanos)
+                && expectsLease == old.expectsLease()
+                && isFarBehind == old.isFarBehind()
+                && isAbout(old.pauseNanos(), pauseNanos)
+                && backlogUntilNanos == old.backlogUntilNanos()
+                && releasesClients == old.releasesClients()) {
+            return;
+        }
+        synchronized (this) {
+            status = new NodeStatus(
+                    isLoading,
+                    status.stop(),
+                    readiness,
+                    standby,
+                    staleness,
+                    reported,
+                    untilNanos,
+                    expectsLease,
+                    isFarBehind,
+                    pauseNanos,
+                    backlogUntilNanos,
+                    releasesClients);
         }
     }
 
@@ -145,43 +188,35 @@ public final class StalenessView {
                 : newNanos - oldNanos >= 0 && newNanos - oldNanos < STEP_NANOS;
     }
 
-    // ---- for requests
+    // ---- for all threads
 
-    /** Notes that the node has a client. Returns whether its request should {@link NodeDriver#whenSettled wait}. */
-    public boolean isSettling(long nanos) {
-        long lastNanos = requestNanos;
-        if (lastNanos == Deadlines.NEVER || nanos - lastNanos >= STEP_NANOS) {
-            requestNanos = nanos;
+    /** Notes that the node has a client, so that it keeps a lease. To be called at most every {@link #STEP_NANOS}. */
+    public void onRequest(long nanos) {
+        requestNanos = nanos;
+    }
+
+    /** Advances the stop. Writes that wait for a catch-up get their answer before the node closes its ports. */
+    public void onStop(NodeStatus.Stop stop) {
+        synchronized (this) {
+            status = status.stop() == NodeStatus.Stop.STOPPING ? status : status.withStop(stop);
         }
-        State current = state;
-        return current.expectsLease && (current.staleness.isStale() || Deadlines.isDue(nanos, current.untilNanos));
+        if (stop == NodeStatus.Stop.STOPPING) {
+            settleChanges();
+            runSettled();
+        }
     }
 
-    /** Whether a node that is catching up has taken too long for a change to {@link NodeDriver#whenCaughtUp wait}. */
-    public boolean isFarBehind() {
-        return isFarBehind;
+    NodeStatus status() {
+        return status;
     }
 
-    /** Whether a request may have waited in its socket while the process was paused. */
-    public boolean followsPause(long nanos) {
-        long untilNanos = backlogUntilNanos;
-        return untilNanos != Deadlines.NEVER && nanos - untilNanos < 0;
-    }
-
-    /** @param nanos the current time on the node's clock */
+    /** As {@link NodeStatus#stalenessAt}. */
     public Staleness at(long nanos) {
-        State current = state;
-        return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.staleness;
+        return status.stalenessAt(nanos);
     }
 
-    /** As {@link #at}, for monitoring: a node that lacks a lease only because it has no clients is not stale. */
+    /** As {@link NodeStatus#reportedAt}. */
     public Staleness reported(long nanos) {
-        State current = state;
-        return Deadlines.isDue(nanos, current.untilNanos) ? Staleness.CATCHING_UP : current.reported;
-    }
-
-    /** Whether the node is stale or unready, and its clients had better connect to another one. */
-    public boolean releasesClients() {
-        return state.releasesClients;
+        return status.reportedAt(nanos);
     }
 }

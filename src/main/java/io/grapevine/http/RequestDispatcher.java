@@ -9,7 +9,6 @@ import io.grapevine.http.exchange.HttpSettings;
 import io.grapevine.http.exchange.Need;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.exchange.Routes;
-import io.grapevine.http.exchange.WriteTurns;
 import io.grapevine.http.fast.FastPathLoop;
 import io.grapevine.http.feed.ChangesApi;
 import io.grapevine.http.feed.OpenFeeds;
@@ -105,7 +104,7 @@ final class RequestDispatcher {
         }
         if (exchange.route() != Route.UNLISTED) {
             loop.watch().onAdmitted(exchange);
-            WriteTurns.beforeHandler(exchange, () -> exchange.staleness().admit(() -> routes.dispatch(exchange)));
+            exchange.admission().admitHead(routes, () -> routes.dispatch(exchange));
         } else if (exchange.path().equals("*") && exchange.method() == HttpMethod.OPTIONS) {
             exchange.header(HttpHeaders.ALLOW, "GET, HEAD, PUT, POST, DELETE, OPTIONS").answer(204);
         } else {

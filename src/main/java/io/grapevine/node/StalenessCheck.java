@@ -24,6 +24,7 @@ public final class StalenessCheck {
     private final Lifecycle lifecycle;
     private final StalenessEstimate estimate;
     private boolean wasReady;
+    private boolean hasLoaded;
     /** This node has every write that was acknowledged unmarked before this time. */
     private long freshNanos = Deadlines.NEVER;
 
@@ -124,9 +125,25 @@ public final class StalenessCheck {
         return freshNanos == Deadlines.NEVER ? Long.MAX_VALUE : Math.max(1, now.nanos() - freshNanos);
     }
 
-    /** Whether the node was unready a moment ago, or has stepped back because it is slow. */
-    public boolean isUnready() {
-        return estimate.isUnready() || standby.phase().isOutOfService();
+    /** The node's readiness a moment ago. To judge it after each input would take too long. */
+    public Readiness lastReadiness() {
+        return estimate.lastReadiness();
+    }
+
+    /** Brings {@link #lastReadiness} up to date. */
+    public void sampleReadiness(Now now) {
+        estimate.sampleReadiness(now);
+    }
+
+    /** As {@link Lifecycle#isLoading}. Once a ready node has loaded, this never begins again. */
+    public boolean isLoading(Now now) {
+        boolean isLoading = !hasLoaded && lifecycle.isLoading(now);
+        hasLoaded |= !isLoading && lifecycle.wasReady();
+        return isLoading;
+    }
+
+    public Standby.Phase standbyPhase() {
+        return standby.phase();
     }
 
     /** Whether this node knows of another one, to which its clients could go. */

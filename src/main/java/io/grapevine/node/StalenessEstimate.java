@@ -43,7 +43,7 @@ final class StalenessEstimate {
     private Roster countedRoster;
     private boolean lacksMajority;
     private boolean hasGivenUpOnAll;
-    private boolean isReady;
+    private Readiness readiness = new Readiness(false, "starting");
 
     StalenessEstimate(NodeParts parts, Lifecycle lifecycle) {
         this.membership = parts.membership;
@@ -103,7 +103,11 @@ final class StalenessEstimate {
             resync.judge();
         }
         hasGivenUpOnAll = contact.hasGivenUpOnAll();
-        isReady = lifecycle.readiness(now).ready();
+        sampleReadiness(now);
+    }
+
+    void sampleReadiness(Now now) {
+        readiness = lifecycle.readiness(now);
     }
 
     /** A peer with an unknown roster cannot give this node a majority. But it keeps one, or the mark would flicker. */
@@ -119,9 +123,9 @@ final class StalenessEstimate {
         return contact.peerCount() == 0 ? Deadlines.NEVER : silentNanos;
     }
 
-    /** Whether the node was unready when the members were last counted. */
-    boolean isUnready() {
-        return !isReady;
+    /** The node's readiness when the members were last counted, or at a later sample. */
+    Readiness lastReadiness() {
+        return readiness;
     }
 
     boolean lacksMajority() {

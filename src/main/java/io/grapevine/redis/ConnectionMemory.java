@@ -165,7 +165,10 @@ final class ConnectionMemory implements Reply.Meter {
         if (awaitsRelief && waiting && !budget.isExhausted()) {
             postponedBytes = 0;
         }
-        boolean granted = lease.request(heldBytes, heldBytes + (canGoOn ? missingBytes + postponedBytes : 0));
+        long neededBytes = heldBytes + (canGoOn ? missingBytes + postponedBytes : 0);
+        boolean granted = postponedBytes == 0
+                ? lease.requestForUpload(heldBytes, neededBytes)
+                : lease.request(heldBytes, neededBytes);
         if (!granted && !waiting) {
             waitingSinceNanos = System.nanoTime();
         }

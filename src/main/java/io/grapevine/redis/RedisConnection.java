@@ -1,16 +1,20 @@
 package io.grapevine.redis;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.SmallHeap;
+import io.grapevine.cache.admission.Work;
 import io.grapevine.cache.eventloop.WriteBatcher;
-import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.HangUp;
+import io.grapevine.lease.Standby;
 import io.grapevine.net.tls.BufferBudget;
 import io.grapevine.net.tls.ReadSize;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.ClientAccess;
 import io.grapevine.redis.command.Command;
+import io.grapevine.redis.command.CommandAdmission;
 import io.grapevine.redis.command.Connection;
 import io.grapevine.redis.command.PendingWrite;
 import io.grapevine.redis.command.Replies;
@@ -69,17 +73,13 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private final Replies replies;
     private final ConnectionMemory memory;
     private final ConnectionTimer timer;
-    private final WriteScheduler.Flow flow = new WriteScheduler.Flow();
+    private final Admitted admission;
     /** At how many bytes of replies the present turn ends. */
     private int turnBytes = MAX_REPLY_BYTES;
     /** When it first read the clock since other clients were served; 0 if it has not. */
     private long turnStartNanos;
     /** Whether the request that was read is postponed, and has no memory for its reply yet. */
     private boolean awaitsMemory;
-    /** Null unless the request that was read waits for the {@link WriteScheduler}. */
-    private WriteScheduler.@Nullable Ticket ticket;
-    /** Whether the scheduler has admitted the writes that have arrived. */
-    private boolean isAdmitted;
     private long receivedBytes;
 
     /** How many commands have run. */
@@ -109,23 +109,61 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         this.channel = channel;
         this.reader = new CommandReader(loop.buffers().input());
         this.client = new Client(id, this, new ClientAccess(loop.service().currentAccess(), channel.remoteAddress(), loop.loop()), loop.service().clients());
-        this.replies = new Replies(loop.context(), channel, wait, this::onRepliesLeft);
+        boolean refusesOnPort = !(channel instanceof RequestChannel) && loop.settings().refusesWhenStale();
+        this.replies = new Replies(loop.context(), channel, wait, refusesOnPort, this::onRepliesLeft);
+        this.admission = new Admitted(
+                channel instanceof RequestChannel request ? request.refusesWhenStale() : refusesOnPort);
         this.memory = new ConnectionMemory(loop, client, this::proceed);
         this.timer = new ConnectionTimer(client, loop);
         channel.closeFuture().addListener(closed -> {
             memory.release();
             client.pushes().send();
-            if (ticket != null) {
-                loop.scheduler().cancel(ticket);
-            }
+            admission.cancel();
         });
         // The commands of an HTTP request are in memory already, and its route has limited them.
         this.assuredCommandBytes = Math.max(loop.cache().maxValueBytes() + MAX_REPLY_BYTES,
                 channel instanceof RequestChannel request ? request.commandBytes() : 0);
     }
 
+    /** Tells the admission what only this connection knows of its commands. */
+    private final class Admitted extends CommandAdmission {
+        Admitted(boolean refusesWhenStale) {
+            super(loop.context(), loop.admission(refusesWhenStale), client);
+        }
+
+        @Override
+        protected long deadlineMillis() {
+            return channel instanceof RequestChannel request ? request.deadlineMillis() : WriteAttempt.NO_DEADLINE;
+        }
+
+        @Override
+        protected boolean hasClientClosed() {
+            return channel instanceof RequestChannel request ? request.hasOriginClosed() : inputClosed;
+        }
+
+        @Override
+        protected boolean hasUnreadPipeline() {
+            return !(channel instanceof RequestChannel) && !channel.config().isAutoRead();
+        }
+
+        @Override
+        protected Work work() {
+            return workOf(reader.request(), reader.size(), reader.hasMore());
+        }
+
+        @Override
+        protected void onTurn() {
+            proceed();
+        }
+    }
+
     Client client() {
         return client;
+    }
+
+    @Override
+    public CommandAdmission admission() {
+        return admission;
     }
 
     ConnectionMemory memory() {
@@ -185,6 +223,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
                 receivedBytes += arrived.readableBytes();
                 loop.counts().onReceived(arrived.readableBytes());
                 turnStartNanos = 0;
+                admission.onMoreRequests();
                 use(() -> {
                     reader.add(arrived);
                     run();
@@ -219,7 +258,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
     private void run() {
         long before = commands;
         limitCommands();
-        while (next() && isAdmitted()) {
+        while (next() && admission.takeTurn(command)) {
             readAhead();
             boolean mayBeSlow = reader.hasMore() && command != null && (command.runsScript() || command.isExec());
             if (mayBeSlow && turnStartNanos == 0) {
@@ -238,26 +277,11 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
         }
         loadedAhead = 0;
-        isAdmitted = false;
+        admission.onTurnOver();
         if (commands > before) {
             client.onActive(System.nanoTime());
             loop.counters().onCommands((int) (commands - before));
         }
-    }
-
-    /** Returns false if the next command is a write that has to wait until the peers keep up. */
-    private boolean isAdmitted() {
-        if (isAdmitted || loop.scheduler().isOpen() || command == null || !command.mayReplicate()) {
-            return true;
-        }
-        boolean isBulk = reader.size() > BufferBudget.FREE_BYTES;
-        WriteScheduler.Kind kind = isBulk ? WriteScheduler.Kind.BULK : WriteScheduler.Kind.SINGLE;
-        ticket = loop.scheduler().add(loop.loop(), flow, kind, reader.size(), () -> {
-            ticket = null;
-            isAdmitted = true;
-            proceed();
-        });
-        return false;
     }
 
     /** Whether it is time to send the replies, and to serve other clients. */
@@ -309,7 +333,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
             }
         }
         // A command that is suspended may have looked ahead.
-        return isRead && !suspended && !awaitsMemory && ticket == null;
+        return isRead && !suspended && !awaitsMemory && !admission.isWaiting();
     }
 
     private void readAhead() {
@@ -431,7 +455,7 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
      * nothing would end a wait or a subscription that began now.
      */
     private boolean waitsForOthers() {
-        return suspended || ticket != null || replies.isHoldingBack() || !isOpen() || !replies.hasRoom();
+        return suspended || admission.isWaiting() || replies.isHoldingBack() || !isOpen() || !replies.hasRoom();
     }
 
     private void proceed() {
@@ -473,12 +497,18 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
 
     private void send() {
         replies.send();
+        if (!suspended && writes.isEmpty()) {
+            replies.onAllAnswered();
+        }
         boolean hasMemory = settleMemory();
         if (!ending) {
             // A client that waits for replies mostly sends nothing. To stop reading and to begin again takes longer than a write.
             boolean isWaiting = waits || (suspended ? !isRead && !reader.hasMore() : replies.isHoldingBack()) && replies.hasRoom();
             int readAheadBytes = memory.isTight() ? BufferBudget.FREE_BYTES / 2 : MAX_BYTES_WHILE_WAITING;
-            channel.config().setAutoRead(!isStopped() && !goesOn && hasMemory || isWaiting && reader.size() <= readAheadBytes);
+            // A single write that waits for its admission has to notice when its client gives up.
+            boolean watchesClient = admission.isWaiting() && !reader.hasMore() && replies.hasRoom();
+            channel.config().setAutoRead(!isStopped() && !goesOn && hasMemory || watchesClient
+                    || isWaiting && reader.size() <= readAheadBytes);
             if ((inputClosed || isLast) && (waits || !isStopped() && !goesOn)) {
                 end();
             }
@@ -700,9 +730,23 @@ final class RedisConnection extends ChannelInboundHandlerAdapter implements Conn
         }
     }
 
+    /**
+     * Ends the connection of a client that a stale node has refused, or is about to refuse on standby, so that a load
+     * balancer picks a node again. Called once a second.
+     */
+    void releaseIfDue(NodeStatus status) {
+        boolean wasRefused = admission.takeWasRefusedAsStale();
+        if (!(channel instanceof RequestChannel)
+                && loop.settings().refusesWhenStale()
+                && status.releasesClients()
+                && (wasRefused || status.standby() == Standby.Phase.CLOSING)) {
+            endWhenAnswered();
+        }
+    }
+
     /** Ends the connection if its client is waiting for nothing, and has sent nothing for a while. */
     void endIfQuiet(long nanos, long quietNanos) {
-        boolean isBusy = suspended || ticket != null || replies.isHoldingBack() || !writes.isEmpty();
+        boolean isBusy = suspended || admission.isWaiting() || replies.isHoldingBack() || !writes.isEmpty();
         if ((waits || !isBusy && !reader.isInsideCommand()) && nanos - client.activeNanos() >= quietNanos
                 && !client.cancelSent()) {
             end();

@@ -203,10 +203,12 @@ public final class RedisEndpoint {
      * @return ends the commands when the client has gone
      */
     public Runnable run(
-            Channel origin, RequestWait wait, @Nullable Caller caller, int database, ByteBuf commands,
+            Channel origin, RequestWait wait, long deadlineMillis, boolean refusesWhenStale,
+            @Nullable Caller caller, int database, ByteBuf commands,
             @Nullable Consumer<byte[]> onKey, Consumer<BufferBudget.Lease> onLease,
             BiConsumer<ByteBuf, BufferBudget.Lease> onReplies) {
         RequestChannel channel = new RequestChannel(origin, commands);
+        channel.setTerms(deadlineMillis, refusesWhenStale);
         BufferBudget.Lease lease = serve(origin.eventLoop(), channel, wait, client -> {
             client.setOverHttp(onKey);
             client.select(database);

@@ -2,10 +2,14 @@ package io.grapevine.redis;
 
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.WriteRouter;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.Policy;
+import io.grapevine.cache.admission.WriteScheduler;
 import io.grapevine.cache.eventloop.WriteBatcher;
-import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.LogContext;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.LoopContext;
@@ -43,7 +47,8 @@ final class RedisLoop {
     private final SharedState shared;
     private final SharedBuffers buffers = new SharedBuffers();
     private final WriteBatcher<PendingWrite> writes;
-    private final WriteScheduler scheduler;
+    private final Admission serving;
+    private final Admission refusing;
     private final ReadAhead readAhead;
     private final LongReplies longReplies = new LongReplies();
     private final Gate gate;
@@ -56,7 +61,10 @@ final class RedisLoop {
         this.context = new LoopContext(loop, service, settings, shared.counters());
         this.shared = shared;
         this.writes = new WriteBatcher<>(service.cache(), e -> context.reportFailure("a write", e));
-        this.scheduler = new WriteScheduler(service.cache());
+        WriteRouter router = service.cache().router();
+        WriteScheduler scheduler = router.newScheduler();
+        this.serving = router.newAdmission(Policy.REDIS_SERVE, scheduler);
+        this.refusing = router.newAdmission(Policy.REDIS_REFUSE, scheduler);
         this.readAhead = new ReadAhead(service.cache());
         this.gate = AllCommands.behindGate(context, shared, buffers.reply());
         shared.activity().add(context.counts());
@@ -102,9 +110,11 @@ final class RedisLoop {
     }
 
     private void runEachSecond() {
+        NodeStatus status = service().cluster().status();
         long now = System.nanoTime();
         for (RedisConnection connection : List.copyOf(connections)) {
             connection.closeIfSlow(now);
+            connection.releaseIfDue(status);
             ChannelRights.recheck(connection.client());
             if (shared.monitors().has(connection.client())) {
                 MonitorCommand.recheck(connection.client());
@@ -112,7 +122,6 @@ final class RedisLoop {
         }
         gate.watch().tick();
         shared.channels().tick();
-        shared.loading().isOn();
         shared.activity().look(now, cache().bytes());
         List<KeyUse> uses = context.orderedUses().take();
         ContentionReports contention = service().contention();
@@ -178,8 +187,9 @@ final class RedisLoop {
         return writes;
     }
 
-    WriteScheduler scheduler() {
-        return scheduler;
+    /** The port, HTTP requests and Java programs share the event loop, and each has a policy of its own. */
+    Admission admission(boolean refusesWhenStale) {
+        return refusesWhenStale ? refusing : serving;
     }
 
     ReadAhead readAhead() {

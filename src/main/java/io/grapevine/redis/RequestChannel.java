@@ -1,5 +1,6 @@
 package io.grapevine.redis;
 
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.redis.resp.Reply;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
@@ -67,6 +68,8 @@ final class RequestChannel extends AbstractChannel {
     private @Nullable RedisConnection connection;
     /** Looks whether the client leaves while a command waits. */
     private @Nullable Departure departure;
+    private long deadlineMillis = WriteAttempt.NO_DEADLINE;
+    private boolean refusesWhenStale;
     private boolean isHandingOver;
     private boolean isClosed;
     private boolean isComplete;
@@ -95,6 +98,25 @@ final class RequestChannel extends AbstractChannel {
         this.maxReplyBytes = maxReplyBytes;
         this.origin = origin;
         this.commands = commands;
+    }
+
+    /** Passes on what an HTTP request and its port ask of the admission. To be called before a connection is made. */
+    void setTerms(long deadlineMillis, boolean refusesWhenStale) {
+        this.deadlineMillis = deadlineMillis;
+        this.refusesWhenStale = refusesWhenStale;
+    }
+
+    long deadlineMillis() {
+        return deadlineMillis;
+    }
+
+    boolean refusesWhenStale() {
+        return refusesWhenStale;
+    }
+
+    /** Whether the client has closed its sending side of the HTTP connection. */
+    boolean hasOriginClosed() {
+        return origin instanceof DuplexChannel socket && socket.isInputShutdown();
     }
 
     /** Begins to run the commands. */

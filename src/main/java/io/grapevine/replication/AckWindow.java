@@ -13,11 +13,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The window follows the speed of the peers. Each write moves it by its own size: towards the maximum if they
  * acknowledge it quickly, towards the minimum if they are overloaded, and otherwise towards a size that suits a long
  * link. It starts at the minimum, because cold JVMs are slow.
+ *
+ * <p>Distance is no overload. What a write takes while hardly any other is on its way, no smaller window can shorten.
+ * So that time is the base from which the others are judged, as in LEDBAT (RFC 6817).
  */
 public final class AckWindow {
 
     /** To replicate any change takes about as long as to transfer this many bytes. */
-    private static final int CHANGE_BYTES = 2_048;
+    public static final int CHANGE_BYTES = 2_048;
 
     private static final int MIN_BYTES = 64 * CHANGE_BYTES;
     /** More than the congestion window lets a node send in one round trip, so that a distant peer is kept busy. */
@@ -26,17 +29,22 @@ public final class AckWindow {
     private static final int MAX_BYTES = 4_096 * CHANGE_BYTES;
     /** Half the time after which a writer gives notice of a late peer. */
     private static final long QUICK_NANOS = 50_000_000L;
-    /** Longer than the round trip to a distant peer, so that only overload exceeds it. */
+    /** Up to this time, the peers are not overloaded, however near they are. */
     private static final long DISTANT_NANOS = 250_000_000L;
+
+    /** No longer time counts as distance, so that the window shrinks well before a write skips a peer. */
+    private static final long MAX_BASE_NANOS = 350_000_000L;
 
     private static final class Share {
         final PendingReply reply;
         final long sinceNanos;
+        final long earlierBytes;
         long bytes;
 
-        Share(PendingReply reply, long sinceNanos) {
+        Share(PendingReply reply, long sinceNanos, long earlierBytes) {
             this.reply = reply;
             this.sinceNanos = sinceNanos;
+            this.earlierBytes = earlierBytes;
         }
     }
 
@@ -45,6 +53,8 @@ public final class AckWindow {
 
     private long usedBytes;
     private long limitBytes = MIN_BYTES;
+    /** The shortest time since the last write that had no more than the smallest window before it. */
+    private long baseNanos;
 
     AckWindow() {}
 
@@ -56,7 +66,7 @@ public final class AckWindow {
         Share last = shares.peekLast();
         if (last == null || last.reply != reply) {
             removeDone(now);
-            last = new Share(reply, now.nanos());
+            last = new Share(reply, now.nanos(), usedBytes);
             shares.add(last);
         }
         last.bytes += CHANGE_BYTES + entryBytes;
@@ -72,7 +82,15 @@ public final class AckWindow {
     private void removeDone(Now now) {
         while (!shares.isEmpty() && shares.element().reply.isDone()) {
             Share done = shares.remove();
-            long goalBytes = goalBytes(now.nanos() - done.sinceNanos);
+            long tookNanos = now.nanos() - done.sinceNanos;
+            boolean hadNoQueue = done.earlierBytes < MIN_BYTES && done.bytes <= 2 * MIN_BYTES;
+            baseNanos = Math.min(tookNanos, hadNoQueue && limitBytes == MIN_BYTES ? MAX_BASE_NANOS : baseNanos);
+            if (done.earlierBytes == 0 && done.bytes <= MIN_BYTES / 4 && isDistance(tookNanos)) {
+                // To double the window once in each round trip would take seconds.
+                limitBytes = Math.max(limitBytes, DISTANT_BYTES);
+                baseNanos = tookNanos;
+            }
+            long goalBytes = goalBytes(tookNanos);
             if (goalBytes < limitBytes) {
                 limitBytes = Math.max(goalBytes, limitBytes - done.bytes);
             } else if (2 * usedBytes >= limitBytes) {
@@ -83,10 +101,19 @@ public final class AckWindow {
         }
     }
 
-    private static long goalBytes(long tookNanos) {
-        if (tookNanos <= QUICK_NANOS) {
+    /** Whether this time of a lone, short write means a long link. */
+    private static boolean isDistance(long tookNanos) {
+        return tookNanos > 3 * QUICK_NANOS && tookNanos <= MAX_BASE_NANOS;
+    }
+
+    private long goalBytes(long tookNanos) {
+        if (tookNanos <= baseNanos + QUICK_NANOS) {
             return MAX_BYTES;
         }
-        return tookNanos <= DISTANT_NANOS ? DISTANT_BYTES : MIN_BYTES;
+        if (tookNanos <= DISTANT_NANOS) {
+            return DISTANT_BYTES;
+        }
+        // On a long link, a write that just misses the windows of the transport takes a second round trip.
+        return tookNanos <= 2 * baseNanos + QUICK_NANOS ? Math.min(limitBytes, DISTANT_BYTES) : MIN_BYTES;
     }
 }

@@ -121,6 +121,7 @@ final class AdmissionTableTest {
 
     private static ConfigText configure(ConfigText config, String policy, Path directory) {
         config.withRedis().blobs(directory).http().put("whenStale", policy);
+        config.redis().put("whenStale", policy);
         return config;
     }
 

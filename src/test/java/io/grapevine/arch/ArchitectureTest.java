@@ -11,6 +11,9 @@ import org.junit.jupiter.api.Nested;
 final class ArchitectureTest {
 
     @Nested
+    final class Admissions extends AdmissionWallTest {}
+
+    @Nested
     final class CoreWall extends CoreWallTest {}
 
     @Nested

@@ -35,7 +35,7 @@ class ShapeTest {
 
     /** The packages within a package. Each uses only those behind it, so there is no cycle. All other packages are flat. */
     private static final Map<String, List<String>> WITHIN =
-            Map.of("cache", List.of("admin", "eventloop", "redis", "strong", "", "documents", "values", "keys", "threads"),
+            Map.of("cache", List.of("admin", "eventloop", "redis", "strong", "", "admission", "documents", "values", "keys", "threads"),
                     "redis", List.of("", "sentinel", "server", "places", "scripts", "messages", "values", "command"),
                     "node", List.of("increments", "strong", ""),
                     "replication", List.of("", "expiry", "repair", "receive", "eviction", "send", "common"),

@@ -9,14 +9,16 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.testkit.SilentPeer;
 import java.io.IOException;
+import java.net.Socket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** HTTP requests to a node that has thousands of unacknowledged writes, until its gossip ends. */
 final class WriteTurnsTest {
 
-    private final ServedNode node = ServedNode.start();
+    private final ServedNode node = ServedNode.startWithOneLoop();
     private final NodeDriver driver = SilentPeer.startNode();
     private final Cache cache = new Cache(driver, new CacheSettings(100_000, 100_000, WriteOptions.FOREVER, true));
 
@@ -35,14 +37,9 @@ final class WriteTurnsTest {
             POST /v1/batch/delete     | {"entries":[{"key":"k"}]}                 | 200
             """)
     void aWriteWaitsBeforeItIsAppliedAndReadsDoNot(String request, String body, int status) throws IOException {
-        ByteKeyCache keys = ByteKeyCache.of(cache);
         cache.put("k", new byte[] {'7'});
-        for (int i = 0; i < 2_500; i++) {
-            String key = "bulk" + i;
-            keys.router().gate().newWait().run(() -> cache.put(key, new byte[10]));
-        }
+        fillWindowAndServe();
         long reportCount = reportCount();
-        node.serve(keys, (loop, routes) -> {});
 
         try (RawClient writer = node.raw();
                 RawClient reader = node.raw()) {
@@ -58,6 +55,48 @@ final class WriteTurnsTest {
             assertThat(writer.status()).isEqualTo(status);
             assertThat(reportCount()).isGreaterThan(reportCount);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 20_000})
+    void aWaitingPutIsDroppedAfterALateFinAndServedAfterAHalfClose(int valueBytes) throws IOException {
+        fillWindowAndServe();
+        try (Socket late = new Socket("127.0.0.1", node.port());
+                Socket early = new Socket("127.0.0.1", node.port());
+                RawClient abandoned = new RawClient(late);
+                RawClient halfClosed = new RawClient(early);
+                RawClient reader = node.raw()) {
+            abandoned.send(RawClient.put("abandoned", "v".repeat(valueBytes)));
+            halfClosed.send(RawClient.put("half-closed", "v".repeat(valueBytes)));
+            early.shutdownOutput();
+            keepLoopBusy(reader);
+            late.shutdownOutput();
+            keepLoopBusy(reader);
+            driver.endLoop();
+
+            assertThat(abandoned.response()).contains(" 503 ", "closed its connection");
+            assertThat(halfClosed.status()).isEqualTo(201);
+            assertThat(cache.get("abandoned")).isNull();
+        }
+    }
+
+    /** Returns when the node's only event loop has run for longer than a half close may lag behind its request. */
+    private static void keepLoopBusy(RawClient reader) throws IOException {
+        for (int round = 0; round < 10; round++) {
+            long sinceNanos = System.nanoTime();
+            do {
+                assertThat(reader.request("GET", "/health/live").status()).isEqualTo(200);
+            } while (System.nanoTime() - sinceNanos < 30_000_000);
+        }
+    }
+
+    private void fillWindowAndServe() {
+        ByteKeyCache keys = ByteKeyCache.of(cache);
+        for (int i = 0; i < 2_500; i++) {
+            String key = "bulk" + i;
+            keys.router().gate().newWait().run(() -> cache.put(key, new byte[10]));
+        }
+        node.serve(keys, (loop, routes) -> {});
     }
 
     private long reportCount() {

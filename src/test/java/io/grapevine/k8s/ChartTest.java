@@ -107,6 +107,15 @@ final class ChartTest {
         assertThat(Chart.template("grapevine", "--set=whenStale=fail").output()).contains("mark", "refuse");
     }
 
+    @Test
+    void redisClientsCanBeRefusedWithoutAFieldInTheConfig() throws Exception {
+        PodTemplate pod = Chart.render("grapevine", "--set=redis.enabled=true,redis.whenStale=refuse").pod();
+
+        assertThat(config(pod).redis().whenStale()).isEqualTo(WhenStale.REFUSE);
+        assertThat(pod.config()).isEqualTo(Chart.render("grapevine").pod().config());
+        assertThat(Chart.template("grapevine", "--set=redis.whenStale=fail").output()).contains("mark", "refuse");
+    }
+
     /** The previous release rejects the field, and has to start with the same config after a rollback of the image. */
     @Test
     void slowPodsGoOnStandbyWithoutAFieldInTheConfig() throws Exception {
@@ -124,6 +133,7 @@ final class ChartTest {
             strong.keys=true                                | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
             config.strong.keys=true                         | /health/ready?strong=true&unlessNeeded=true | IfHealthyBudget
             strong.keys=true,strong.except={stats:}         | /health/ready             | AlwaysAllow
+            redis.enabled=true,redis.whenStale=refuse       | /health/ready?fresh=true&unlessNeeded=true | IfHealthyBudget
             config.http.whenStale=refuse                    | /health/ready?fresh=true&unlessNeeded=true | IfHealthyBudget
             strong.keys=true,whenStale=refuse               | /health/ready?strong=true&fresh=true&unlessNeeded=true | IfHealthyBudget
             strong.keys={bull:}                             | /health/ready             | AlwaysAllow

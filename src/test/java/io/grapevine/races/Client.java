@@ -62,7 +62,10 @@ final class Client {
     }
 
     void send(String key, Request request, int position, long ttlNanos) {
-        runUntil.accept(() -> !cache.router().staleChanges().mustWait());
+        runUntil.accept(() -> {
+            cache.driver().staleness().onRequest(cache.nanos());
+            return !cache.driver().status().isSettlingAt(cache.nanos());
+        });
         long amount = request.amount(position);
         String wire = request.wire();
         if (wire.contains("$m")) {

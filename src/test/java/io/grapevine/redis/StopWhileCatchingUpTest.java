@@ -53,7 +53,7 @@ final class StopWhileCatchingUpTest {
             Patience.soon()
                     .until(() -> isStale(cluster.client(0))
                             && cluster.client(0).aliveCount() == 3
-                            && !driver.staleness().isSettling(driver.nanos())
+                            && !driver.status().isSettlingAt(driver.nanos())
                             && driver.staleness().at(driver.nanos()) == Staleness.CATCHING_UP);
 
             int port = cluster.node(0).http().port();

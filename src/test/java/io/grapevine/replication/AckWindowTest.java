@@ -43,12 +43,38 @@ final class AckWindowTest {
     void growsWhileThePeersAreQuickAndShrinksWhenTheyAreSlow() {
         assertThat(sizes(8, 5)).containsExactly(64, 128, 256, 512, 1_024, 2_048, 4_096, 4_096);
         assertThat(sizes(3, 100)).containsExactly(4_096, 512, 512);
-        assertThat(sizes(3, 300)).containsExactly(512, 64, 64);
+        assertThat(sizes(3, 300)).containsExactly(512, 64, 128);
     }
 
     @Test
-    void growsEnoughForADistantPeer() {
-        assertThat(sizes(5, 200)).containsExactly(64, 128, 256, 512, 512);
+    void distanceIsNoOverload() {
+        assertThat(sizes(8, 300)).containsExactly(64, 128, 256, 512, 1_024, 2_048, 4_096, 4_096);
+        assertThat(sizes(3, 600)).containsExactly(4_096, 512, 512);
+        assertThat(sizes(3, 800)).containsExactly(512, 64, 64);
+    }
+
+    @Test
+    void aLoneWriteThatTakesLongOpensItForADistantPeer() {
+        Reply reply = new Reply();
+        window.add(now, reply, 100);
+        now = new Now(300 * MILLI, 0);
+        reply.isAcknowledged = true;
+
+        assertThat(fill(0, 300)).isEqualTo(512);
+    }
+
+    @Test
+    void staysSmallIfThePeersTakeLongerForMore() {
+        for (int round = 0; round < 20; round++) {
+            Reply reply = new Reply();
+            int count = 0;
+            for (; !window.isFull(now); count++) {
+                window.add(now, reply, 0);
+            }
+            assertThat(count).isLessThanOrEqualTo(128);
+            now = new Now(now.nanos() + count * 5 * MILLI, 0);
+            reply.isAcknowledged = true;
+        }
     }
 
     @Test

@@ -55,7 +55,7 @@ final class ClientFailover {
         this.redis = redis;
         this.scope = StrongScope.of(strong.prefixes());
         Presence presence = presence(config, redis.port(), sentinel == null ? 0 : sentinel.port(), redis.rolePort());
-        this.directory = new RedisDirectory(vertx, presence, scope, () -> view(driver, strong.service()), core.peers());
+        this.directory = new RedisDirectory(vertx, presence, scope, () -> view(strong.service()), core.peers());
         core.peers().onLinks(directory::answerOn);
         if (sentinel != null) {
             directory.addListener(sentinel::onTopology);
@@ -73,12 +73,14 @@ final class ClientFailover {
         return new Presence(HostPort.isWildcard(config.host()) ? "" : config.host(), port, sentinelPort, rolePort, HostPort.isLoopback(config.host()));
     }
 
-    private static LocalView view(NodeDriver driver, StrongService strong) {
+    private LocalView view(StrongService strong) {
         return driver.call((node, now) -> {
             MemberRecord self = node.members().self();
             List<MemberRecord> others = node.members().living().stream().filter(member -> !member.origin().equals(self.origin())).toList();
             StrongView group = strong.view();
-            return new LocalView(self, node.readiness(now).ready(), others, group.leader(),
+            // Clients must not be sent to a node that refuses them, or is about to go on standby.
+            boolean turnsClientsAway = !config.servesStaleAnswers() && driver.status().releasesClients();
+            return new LocalView(self, node.readiness(now).ready() && !turnsClientsAway, others, group.leader(),
                     group.leader() == null && hasMajorityLeft(group.voters(), node.members()), group.hearsMajority());
         });
     }

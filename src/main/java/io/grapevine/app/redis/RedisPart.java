@@ -15,6 +15,7 @@ import io.grapevine.cache.traffic.SlowCommand;
 import io.grapevine.config.HostPort;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.RedisConfig;
+import io.grapevine.config.WhenStale;
 import io.grapevine.http.redis.RedisCommands;
 import io.grapevine.http.redis.RedisRoutes;
 import io.grapevine.net.tls.ServerTls;
@@ -69,6 +70,7 @@ public final class RedisPart implements NodePart, CommandTraffic {
                 .withKeyspaceEvents(events == null ? "" : events)
                 .withDatabases(config.databases())
                 .withCluster(config.cluster())
+                .withRefusalWhenStale(config.whenStale() == WhenStale.REFUSE)
                 .withScriptMillis((int) config.scriptTimeLimit().toMillis());
         HostPort advertise = config.advertise();
         settings = advertise == null ? settings : settings.withAdvertised(advertise.host(), advertise.port());
@@ -160,6 +162,22 @@ public final class RedisPart implements NodePart, CommandTraffic {
                         "Add \"" + seen.prefix() + "\" to strong.keys on all nodes, and "
                                 + core.deployment().howToRestart()))
                 .forEach(findings::add);
+        if (config.enabled()
+                && node.http().enabled()
+                && config.whenStale() != node.http().whenStale()) {
+            findings.add(refusesOnOnePort());
+        }
+    }
+
+    private Finding refusesOnOnePort() {
+        boolean isRedis = config.whenStale() == WhenStale.REFUSE;
+        return new Finding(
+                Check.REFUSES_ON_ONE_PORT,
+                List.of(node.name()),
+                "While it is stale, the node refuses " + (isRedis ? "Redis" : "HTTP") + " clients, but serves "
+                        + (isRedis ? "HTTP" : "Redis") + " clients, whose writes other nodes may not show.",
+                "Set " + (isRedis ? "http" : "redis") + ".whenStale to refuse too, and "
+                        + core.deployment().howToRestart());
     }
 
     private RedisTraffic traffic() {

@@ -1,12 +1,11 @@
 package io.grapevine.cache.admin;
 
-import io.grapevine.base.Now;
 import io.grapevine.base.Origin;
 import io.grapevine.base.SnapshotStatus;
 import io.grapevine.crdt.RemovalCause;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.node.ClusterView;
-import io.grapevine.node.Node;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.node.Readiness;
 import io.grapevine.node.RosterReport;
 import io.grapevine.node.Staleness;
@@ -47,7 +46,6 @@ public final class Cluster {
     /** Both are guarded by the driver's lock. */
     private boolean heldByOperator;
     private boolean started;
-    private volatile boolean isDraining;
     private volatile long probeFailedNanos;
 
     /** @param connectAtStart {@code gossip.connect} of the config */
@@ -103,30 +101,34 @@ public final class Cluster {
         return driver.call((node, now) -> node.slowMembers());
     }
 
+    /** As {@link NodeDriver#status}. */
+    public NodeStatus status() {
+        return driver.status();
+    }
+
+    /** As {@link NodeDriver#currentStatus}. */
+    public NodeStatus currentStatus() {
+        return driver.currentStatus();
+    }
+
     /** Whether the node has the entries of its cluster, and can take clients. */
     public Readiness readiness() {
-        return driver.call((node, now) -> node.readiness(now));
+        return currentStatus().readiness();
     }
 
-    /** What the readiness probe answers: a node that drains or is on standby is ready, but should get no clients. */
+    /** As {@link NodeStatus#probe}. */
     public Readiness probe() {
-        return isDraining ? new Readiness(false, "leaving") : driver.call(Cluster::probe);
-    }
-
-    private static Readiness probe(Node node, Now now) {
-        return node.isOnStandby()
-                ? new Readiness(false, "standby: this node has delayed the writes of the others, and returns by itself")
-                : node.readiness(now);
+        return currentStatus().probe();
     }
 
     /** Whether the node is on standby or about to be, so that even idle connections of clients have to end. */
     public boolean closesConnections() {
-        return driver.call((node, now) -> node.standby().phase().closesConnections());
+        return status().standby().closesConnections();
     }
 
     /** The node will stop soon. It serves as before, but load balancers should drop it. */
     public void onDraining() {
-        isDraining = true;
+        driver.staleness().onStop(NodeStatus.Stop.DRAINING);
     }
 
     /** Whether this node is in touch with a majority of the roster, as far as its failure detector can tell. */
@@ -146,27 +148,12 @@ public final class Cluster {
 
     /** The same for a caller that has just read the node's clock. */
     public Staleness staleness(long nanos) {
-        return driver.staleness().at(nanos);
+        return status().stalenessAt(nanos);
     }
 
     /** As {@link #staleness()}, for monitoring: an idle node that has not asked for a lease is not stale. */
     public Staleness reportedStaleness() {
-        return driver.staleness().reported(driver.nanos());
-    }
-
-    /** Notes that the node has a client. Returns whether it lacks a lease but expects one. Needs no lock. */
-    public boolean isSettling(long nanos) {
-        return driver.staleness().isSettling(nanos);
-    }
-
-    /** Runs an action on any thread, when the node has that lease or has waited long enough. It must not block. */
-    public void whenSettled(Runnable action) {
-        driver.whenSettled(action);
-    }
-
-    /** Whether a request may have waited in its socket while the process was paused. Needs no lock. */
-    public boolean followsPause(long nanos) {
-        return driver.staleness().followsPause(nanos);
+        return status().reportedAt(driver.nanos());
     }
 
     /** A readiness probe has failed, which may have asked for more than {@link #readiness}. */
@@ -186,7 +173,7 @@ public final class Cluster {
 
     /** Whether this node is stale or unready, and its clients had better connect to another one. Needs no lock. */
     public boolean releasesClients() {
-        return driver.staleness().releasesClients();
+        return status().releasesClients();
     }
 
     /** The state of this node's snapshots. */

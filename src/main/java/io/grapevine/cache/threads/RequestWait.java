@@ -60,6 +60,12 @@ public final class RequestWait implements WritingThread.Request {
         atStart = null;
     }
 
+    /** The reply has left, and the next request of the connection uses this object. */
+    public void reset() {
+        atStart = null;
+        isUnconfirmed = false;
+    }
+
     public Staleness atStart() {
         return atStart == null ? Staleness.FRESH : atStart;
     }

@@ -8,6 +8,7 @@ import io.grapevine.blobs.BlobLimits;
 import io.grapevine.blobs.BlobOptions;
 import io.grapevine.blobs.BlobService;
 import io.grapevine.blobs.Standing;
+import io.grapevine.blobs.TimedCondition;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.config.Durations;
@@ -158,11 +159,12 @@ final class BlobApi {
 
     private static BlobCondition condition(HttpExchange exchange) throws BadRequestException {
         ConditionalHeaders headers = ConditionalHeaders.of(exchange.request().headers());
-        // The condition runs under the node's lock, where the write gets its timestamp.
-        return shown -> {
-            exchange.checkDeadline();
-            return headers.allowsVersion(shown == null ? null : shown.version());
-        };
+        BlobCondition condition = headers == ConditionalHeaders.NONE
+                ? BlobCondition.NONE
+                : shown -> headers.allowsVersion(shown == null ? null : shown.version());
+        ByteKeyCache cache = exchange.loop().cache();
+        long deadlineMillis = exchange.deadlineMillis();
+        return new TimedCondition(condition, () -> cache.checkDeadline(deadlineMillis));
     }
 
     static String etag(Blob blob) {
@@ -176,9 +178,7 @@ final class BlobApi {
         Query query = exchange.query();
         int limit = query.limit();
         List<Blob> found = service.list(query.utf8("prefix"), query.utf8("after"), limit + 1);
-        if (!exchange.refuseIfLoading()) {
-            exchange.answer(200, MediaType.JSON, BlobJson.of(found, limit));
-        }
+        exchange.answer(200, MediaType.JSON, BlobJson.of(found, limit));
     }
 
     void onAvailability(HttpExchange exchange) throws BadRequestException {
@@ -214,9 +214,7 @@ final class BlobApi {
     // ---- refusals
 
     private static void refuseMissing(HttpExchange exchange) {
-        if (!exchange.refuseIfLoading()) {
-            exchange.refuse(404, "this node has no blob with this key");
-        }
+        exchange.refuse(404, "this node has no blob with this key");
     }
 
     /** Refuses a request, whose body may not have been read. */

@@ -6,6 +6,8 @@ import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.http.exchange.BodyKeys;
 import io.grapevine.http.exchange.GossipCacheAnswer;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
@@ -23,7 +25,6 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,23 @@ public final class GossipCacheApi {
     /** How many times a value is on the heap until it is inside its answer. */
     private static final int ANSWER_COPIES = 2;
 
+    private record ParsedSet(SetRequest request, long ttlNanos) implements BodyKeys {
+        @Override
+        public int count() {
+            return 1;
+        }
+
+        @Override
+        public byte[] key(int index) {
+            return request.key();
+        }
+
+        @Override
+        public KeyUse useIfMissing(int index) {
+            return KeyUse.WRITE;
+        }
+    }
+
     private final HttpLoop loop;
     private final ByteKeyCache cache;
 
@@ -51,12 +69,13 @@ public final class GossipCacheApi {
 
     public void register(Routes routes) {
         routes.on(Route.SET, exchange -> loop.bodies()
-                .read(exchange, cache.maxValueBytes() + ENVELOPE_BYTES, tooLong(), body -> set(exchange, body)));
+                .read(exchange, cache.maxValueBytes() + ENVELOPE_BYTES, tooLong(), body -> parse(exchange, body),
+                        parsed -> set(exchange, parsed.request, parsed.ttlNanos)));
         routes.on(Route.GET, exchange -> withKey(exchange, this::get));
         routes.on(Route.DELETE, exchange -> withKey(exchange, this::delete));
     }
 
-    private void set(HttpExchange exchange, byte[] body) {
+    private @Nullable ParsedSet parse(HttpExchange exchange, byte[] body) {
         long ttlNanos;
         SetRequest request;
         try {
@@ -64,17 +83,18 @@ public final class GossipCacheApi {
             ttlNanos = request.ttlNanos(cache.unixNanos());
         } catch (BadRequestException e) {
             GossipCacheAnswer.refuse(exchange, 400, "Invalid request payload: " + e.detail());
-            return;
+            return null;
         }
         if (request.valueLength() > cache.maxValueBytes()) {
             GossipCacheAnswer.refuse(exchange, 413, tooLong());
-            return;
+            return null;
         }
         AccessGuard accessGuard = AccessGuard.of(loop);
-        if (accessGuard != null && !accessGuard.mayWrite(exchange, request.key())
-                || !exchange.staleness().admitKeys(List.of(request.key()), key -> key)) {
-            return;
-        }
+        boolean mayWrite = accessGuard == null || accessGuard.mayWrite(exchange, request.key());
+        return mayWrite ? new ParsedSet(request, ttlNanos) : null;
+    }
+
+    private void set(HttpExchange exchange, SetRequest request, long ttlNanos) {
         byte[] value = request.value();
         exchange.write(EntryWrite.put(request.key(), value, new WriteOptions(STORED_TYPE, ttlNanos, Precondition.NONE, false)), result -> {
             CacheEntry entry = result.entry();

@@ -4,11 +4,12 @@ import io.grapevine.access.Permission;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.http.exchange.BodyKeys;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.ConsistentRequests;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
-import io.grapevine.http.exchange.Problem;
 import io.grapevine.http.exchange.Route;
 import io.grapevine.http.guard.AccessGuard;
 import io.grapevine.http.syntax.BadRequestException;
@@ -32,6 +33,27 @@ public final class BatchApi {
     /** What a parsed item takes beside its texts. */
     private static final int ITEM_BYTES = 64;
 
+    private record Batch(Route route, List<BatchItem> items, int bodyBytes) implements BodyKeys {
+        @Override
+        public int count() {
+            return items.size();
+        }
+
+        @Override
+        public byte[] key(int index) {
+            return items.get(index).key;
+        }
+
+        @Override
+        public KeyUse useIfMissing(int index) {
+            if (route != Route.BATCH_PUT) {
+                return route == Route.BATCH_GET ? KeyUse.READ_MISSING : KeyUse.CHANGE_MISSING;
+            }
+            WriteOptions options = items.get(index).options;
+            return BodyKeys.useOfPut(options.precondition(), options.ttlNanos() == WriteOptions.KEEP_TTL);
+        }
+    }
+
     private final HttpLoop loop;
     private final ConsistentRequests consistent;
     private final int maxBodyBytes;
@@ -50,18 +72,23 @@ public final class BatchApi {
         if (NativeApi.refuseEncoded(exchange)) {
             return;
         }
-        loop.bodies().read(exchange, maxBodyBytes, tooLong, body -> {
-            try {
-                int length = body.length;
-                run(
+        loop.bodies()
+                .read(
                         exchange,
-                        asked,
-                        BatchItem.parse(body, putOptions, loop.cache().maxValueBytes()),
-                        length);
-            } catch (BadRequestException e) {
-                Problem.answer(exchange, e);
-            }
-        });
+                        maxBodyBytes,
+                        tooLong,
+                        body -> parse(exchange, body, putOptions),
+                        batch -> run(exchange, asked, batch.items, batch.bodyBytes));
+    }
+
+    private @Nullable Batch parse(HttpExchange exchange, byte[] body, @Nullable WriteOptions putOptions)
+            throws BadRequestException {
+        List<BatchItem> items = BatchItem.parse(body, putOptions, loop.cache().maxValueBytes());
+        if (items.size() > BatchItem.MAX_COUNT) {
+            exchange.refuse(413, tooLong);
+            return null;
+        }
+        return new Batch(exchange.route(), items, body.length);
     }
 
     private static WriteOptions putOptions(HttpExchange exchange) throws BadRequestException {
@@ -73,11 +100,7 @@ public final class BatchApi {
     private void run(HttpExchange exchange, @Nullable ConsistencyHeaders asked, List<BatchItem> items, int bodyBytes)
             throws BadRequestException {
         long inputBytes = bodyBytes + (long) ITEM_BYTES * items.size();
-        if (items.size() > BatchItem.MAX_COUNT) {
-            exchange.refuse(413, tooLong);
-        } else if (!exchange.staleness().admitKeys(items, item -> item.key)) {
-            return;
-        } else if (exchange.route() == Route.BATCH_GET) {
+        if (exchange.route() == Route.BATCH_GET) {
             checkSourceKeys(items, asked);
             exchange.memory().runRead(inputBytes, () -> BatchRead.begin(exchange, consistent, asked, items));
         } else {

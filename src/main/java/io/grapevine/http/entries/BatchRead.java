@@ -30,8 +30,6 @@ final class BatchRead {
     private final BatchResults results;
     private final ValueAllowance allowance;
     private final List<BatchItem> ofSources = new ArrayList<>(0);
-    /** Whether this node lacks one of the keys. */
-    private boolean hasMissed;
 
     private BatchRead(HttpExchange exchange, List<BatchItem> items) {
         this.exchange = exchange;
@@ -103,14 +101,13 @@ final class BatchRead {
                     return () -> onRead(item, entry);
                 },
                 (index, reason) -> results.refuse(items.get(index), 503, reason),
-                this::send);
+                results::send);
     }
 
     private void onRead(BatchItem item, @Nullable CacheEntry entry) {
         cache.httpReads().onRead(entry != null);
         String version = entry == null || item.conditions == ConditionalHeaders.NONE ? "" : entry.version();
         if (entry == null) {
-            hasMissed = true;
             results.set(item, 404, null);
         } else if (item.conditions.failsIfMatch(version)) {
             results.refuse(item, 412, NativeApi.preconditionDetail(entry));
@@ -118,12 +115,6 @@ final class BatchRead {
             results.set(item, 304, entry);
         } else if (admits(item, entry)) {
             results.set(item, 200, entry);
-        }
-    }
-
-    private void send() {
-        if (!hasMissed || !exchange.refuseIfLoading()) {
-            results.send();
         }
     }
 
@@ -141,7 +132,7 @@ final class BatchRead {
     /** Loads the keys of sources from this one on, and then sends the response. */
     private void load(int from) {
         if (from >= ofSources.size()) {
-            send();
+            results.send();
             return;
         } else if (exchange.isClosed()) {
             return;

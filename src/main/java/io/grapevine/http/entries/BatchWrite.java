@@ -5,7 +5,6 @@ import io.grapevine.base.WriteAttempt;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
-import io.grapevine.cache.StaleChanges;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.http.exchange.ConsistencyHeaders;
 import io.grapevine.http.exchange.ConsistentRequests;
@@ -51,20 +50,15 @@ final class BatchWrite {
     }
 
     void begin() {
-        exchange.checkDeadline();
         List<BatchItem> accepted = BatchApi.permitted(exchange, items, Permission.WRITE, results).stream()
                 .filter(this::accepts)
                 .toList();
         if (accepted.stream().anyMatch(item -> cache.owners().of(item.key) == KeyOwner.STRONG)) {
             exchange.attempt().checkKey();
         }
-        if (exchange.isLoading()
-                && accepted.stream().anyMatch(item -> NativeApi.needsMissingEntry(cache, writeOf(item)))
-                && exchange.refuseIfLoading()) {
-            return;
-        }
         if (asked == null || asked.session() == null) {
-            writeAll(accepted);
+            accepted.forEach(this::writeHere);
+            submitToLeader();
             return;
         }
         consistent.forEach(
@@ -77,21 +71,6 @@ final class BatchWrite {
                 },
                 (index, reason) -> results.refuse(accepted.get(index), 503, reason),
                 this::submitToLeader);
-    }
-
-    private void writeAll(List<BatchItem> accepted) {
-        StaleChanges changes = cache.router().staleChanges();
-        if (changes.isCatchingUp()
-                && accepted.stream()
-                        .anyMatch(item -> writeOf(item).createsIfMissing() && changes.isUnknown(item.key))) {
-            exchange.staleness().awaitCatchUp(() -> {
-                exchange.checkDeadline();
-                writeAll(accepted);
-            });
-        } else {
-            accepted.forEach(this::writeHere);
-            submitToLeader();
-        }
     }
 
     private boolean accepts(BatchItem item) {

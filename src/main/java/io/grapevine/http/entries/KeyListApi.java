@@ -56,9 +56,6 @@ public final class KeyListApi {
             return;
         }
         Runnable scanning = () -> {
-            if (exchange.refuseIfLoading()) {
-                return;
-            }
             // Before the scan, so that no change is missing both on the page and behind this id.
             String changes = follows ? cache.changes().latestId() : null;
             PageScan scan = cache.scans().list(keys);
@@ -118,9 +115,6 @@ public final class KeyListApi {
                     + " allowed: the prefix of the keys to remove, or all=true to remove all entries");
         }
         int database = query.database();
-        if (exchange.refuseIfLoading()) {
-            return;
-        }
         exchange.whenPrefixesKnown(() -> {
             PrefixRemoval scan = cache.scans().removePrefix(database, prefix, exchange.deadlineMillis());
             scans.start(exchange, scan, false, () -> exchange.answer(200, MediaType.JSON, "{\"removed\":" + scan.removedCount() + "}"));

@@ -5,7 +5,6 @@ import io.grapevine.cache.CacheEntry;
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.KeyOwner;
 import io.grapevine.cache.PlainJson;
-import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
 import io.grapevine.config.Durations;
@@ -87,9 +86,7 @@ public final class NativeApi {
 
     private void answerRead(HttpExchange exchange, byte[] key, @Nullable CacheEntry entry) throws BadRequestException {
         if (entry == null) {
-            if (!exchange.refuseIfLoading()) {
-                refuseMissing(exchange, key);
-            }
+            refuseMissing(exchange, key);
             return;
         }
         ConditionalHeaders conditions = ConditionalHeaders.of(exchange.request().headers());
@@ -203,28 +200,11 @@ public final class NativeApi {
 
     private void write(HttpExchange exchange, KeyOwner owner, @Nullable ConsistencyHeaders asked, EntryWrite write,
             Consumer<WriteResult> answer) {
-        if (exchange.isLoading() && needsMissingEntry(cache, write) && exchange.refuseIfLoading()) {
-            return;
-        }
-        // A request with a session token fetches what its client has written.
-        boolean hasSession = asked != null && asked.session() != null;
-        if (write.createsIfMissing() && !hasSession && cache.router().staleChanges().isUnknown(write.address)) {
-            exchange.staleness().awaitCatchUp(() -> write(exchange, owner, asked, write, answer));
-        } else if (asked == null) {
+        if (asked == null) {
             exchange.writeInBatch(owner, write, answer);
         } else {
             consistent.write(exchange, asked, owner, write, answer);
         }
-    }
-
-    /** Whether the result of a write depends on a merged entry that this node lacks. A plain put depends on none. */
-    static boolean needsMissingEntry(ByteKeyCache cache, EntryWrite write) {
-        boolean isPlainPut = write.kind == EntryWrite.Kind.PUT
-                && write.options.precondition() == Precondition.NONE
-                && write.options.ttlNanos() != WriteOptions.KEEP_TTL;
-        return !isPlainPut
-                && cache.owners().of(write.address) == KeyOwner.MERGED
-                && cache.peek(write.address, cache.nanos()) == null;
     }
 
     private void answerWrite(HttpExchange exchange, byte[] key, WriteResult result) {

@@ -1,6 +1,8 @@
 package io.grapevine.http.exchange;
 
+import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +38,19 @@ final class BodyBuffer {
             copy(chunk, moreBytes);
         }
         length += chunk.length();
+    }
+
+    /** How often a byte occurs in the body, up to a limit. */
+    int count(char wanted, int maxCount) {
+        int count = 0;
+        for (Buffer piece : pieces) {
+            ByteBuf bytes = ((BufferInternal) piece).getByteBuf();
+            int end = bytes.writerIndex();
+            for (int at = bytes.indexOf(0, end, (byte) wanted); at >= 0 && count < maxCount; count++) {
+                at = bytes.indexOf(at + 1, end, (byte) wanted);
+            }
+        }
+        return count;
     }
 
     void clear() {

@@ -72,6 +72,21 @@ public final class BodyReader {
         request.handler(body::onChunk).endHandler(body::onEnd).exceptionHandler(body::onFailure);
     }
 
+    /**
+     * As {@link #read}, for a body that names the keys of its request. The request is admitted again with those.
+     *
+     * @param parser returns null if it has refused the request
+     */
+    public <T extends BodyKeys> void read(
+            HttpExchange exchange, int maxBytes, String tooLong, BodyKeys.Parser<T> parser, BodyKeys.Handler<T> handler) {
+        read(exchange, maxBytes, tooLong, body -> exchange.runGuarded(() -> {
+            T parsed = parser.parse(body);
+            if (parsed != null) {
+                exchange.admission().admitKeys(parsed, () -> handler.handle(parsed));
+            }
+        }));
+    }
+
     /** Returns whether it has refused a body of this length. One value with its envelope is always allowed. */
     private static boolean refuseIfHeapIsShort(HttpExchange exchange, long bytes) {
         ByteKeyCache cache = exchange.loop().cache();
@@ -222,6 +237,7 @@ public final class BodyReader {
                 endWait();
             } else {
                 waiting = true;
+                exchange.admission().onWaitBegun();
                 if (streams == null) {
                     ReadPause.begin(exchange.channel());
                 }
@@ -247,6 +263,7 @@ public final class BodyReader {
         private void endWait() {
             if (waiting) {
                 waiting = false;
+                exchange.admission().onWaitEnded();
                 // The client was not slow meanwhile.
                 long waitedNanos = System.nanoTime() - lastNanos;
                 startNanos += waitedNanos;
@@ -263,11 +280,13 @@ public final class BodyReader {
 
         void onEnd(Void end) {
             if (!over) {
-                // The body may have arrived although the lease was waiting.
+                // The body may have arrived although the lease was waiting. Until its turn, it is in memory only once.
                 long length = pieces.length();
-                exchange.memory().hold(length <= BufferBudget.FREE_BYTES ? 0 : COPIES * length);
+                long convertedBytes = length <= BufferBudget.FREE_BYTES ? 0 : COPIES * length;
+                exchange.memory().hold(length <= grantedBytes ? convertedBytes : length);
                 stopReading();
-                WriteTurns.afterBody(exchange, pieces.length(), () -> {
+                exchange.admission().admitBody(pieces, () -> {
+                    exchange.memory().hold(convertedBytes);
                     byte[] body = pieces.take();
                     exchange.onBody(body);
                     whole.accept(body);

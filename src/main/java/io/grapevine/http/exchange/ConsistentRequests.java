@@ -61,7 +61,11 @@ public final class ConsistentRequests {
             if (request != null && cache.consistency().replacesLease(request)) {
                 exchange.requestWait().ignoreLease();
             }
-            return () -> exchange.runGuarded(() -> answer.send(entry));
+            return () -> exchange.runGuarded(() -> {
+                if (entry != null || exchange.admission().admitsOwnCopy(false)) {
+                    answer.send(entry);
+                }
+            });
         });
     }
 
@@ -232,9 +236,14 @@ public final class ConsistentRequests {
         if (done) {
             waitingCount--;
             request.end();
+            exchange.admission().onWaitEnded();
         } else {
+            exchange.admission().onWaitBegun();
             loop.vertx().setTimer(Math.max(1, request.pauseNanos() / 1_000_000),
-                    timer -> exchange.runGuarded(() -> tryRun(exchange, asked, request, untilNanos, operation)));
+                    timer -> exchange.runGuarded(() -> {
+                        exchange.admission().checkWaitingWrite();
+                        tryRun(exchange, asked, request, untilNanos, operation);
+                    }));
         }
     }
 
@@ -286,7 +295,9 @@ public final class ConsistentRequests {
                 if (asked.session() != null) {
                     exchange.header(ConsistencyHeaders.SESSION, whole.tokenAfter(doneKeys));
                 }
-                then.run();
+                if (exchange.admission().admitsOwnCopy(false)) {
+                    then.run();
+                }
             } finally {
                 if (!goesOn) {
                     waitingCount--;

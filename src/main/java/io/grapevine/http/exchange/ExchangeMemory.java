@@ -210,7 +210,7 @@ public final class ExchangeMemory {
 
     /** Asks for room for the request body. If that returns false, {@code askAgain} runs when there is room. */
     boolean requestBody(long heldBytes, long neededBytes, Runnable askAgain) {
-        boolean granted = lease().request(heldBytes, neededBytes);
+        boolean granted = lease().requestForUpload(heldBytes, neededBytes);
         onGranted = granted ? null : askAgain;
         releaseIfUnused();
         return granted;
@@ -267,10 +267,11 @@ public final class ExchangeMemory {
         int maxMillis = Math.min(settings.bodyTimeoutMillis(), settings.idleTimeoutMillis() / 10 * 9);
         long leftMillis = Math.max(1, maxMillis - TimeUnit.NANOSECONDS.toMillis(waitedNanos));
         long sinceNanos = System.nanoTime();
+        exchange.admission().onWaitBegun();
         timer = exchange.loop().vertx().setTimer(leftMillis, over -> refuse(maxMillis));
         onGranted = () -> {
             waitedNanos += System.nanoTime() - sinceNanos;
-            exchange.runAgain(again);
+            exchange.admission().admitAgain(again);
         };
     }
 
@@ -313,6 +314,7 @@ public final class ExchangeMemory {
         onGranted = null;
         if (timer != NO_TIMER) {
             exchange.loop().vertx().cancelTimer(timer);
+            exchange.admission().onWaitEnded();
             timer = NO_TIMER;
         }
     }

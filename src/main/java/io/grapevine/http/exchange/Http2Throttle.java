@@ -90,6 +90,10 @@ final class Http2Throttle {
     boolean admits(byte frameType) {
         if (needsTurn()) {
             begin();
+            // The first request may be a probe, and fits into what each connection may hold.
+            if (frameType == Http2FrameTypes.HEADERS && streams.newestId() == 0) {
+                return true;
+            }
             if (frameType == Http2FrameTypes.DATA && RequestQuota.hasRoomForUploads() && streams.hasLeasedTransfer()) {
                 return true;
             }

@@ -78,6 +78,7 @@ public final class HttpExchange {
     private long begunNanos;
     private final ExchangeMemory memory = new ExchangeMemory(this);
     private final RequestWait requestWait;
+    private final ExchangeAdmission admission = new ExchangeAdmission(this);
     private final ExchangeStaleness staleness;
     /** Null if the request needs no right. */
     private @Nullable Caller caller;
@@ -142,6 +143,10 @@ public final class HttpExchange {
     /** Gets the writes of each {@linkplain #runGuarded step}. */
     public RequestWait requestWait() {
         return requestWait;
+    }
+
+    public ExchangeAdmission admission() {
+        return admission;
     }
 
     public ExchangeStaleness staleness() {
@@ -210,6 +215,11 @@ public final class HttpExchange {
     /** The caller with its rights; {@code otherwise} if the request needs no right. */
     public Caller caller(Caller otherwise) {
         return caller == null ? otherwise : caller;
+    }
+
+    /** Null if the request needs no right. */
+    @Nullable Caller permittedCaller() {
+        return caller;
     }
 
     /** Whether the request was permitted for a caller whose token and rights have not changed since. */
@@ -424,9 +434,7 @@ public final class HttpExchange {
         retryHeaders = headers;
     }
 
-    /** The whole body has arrived, which may have taken until after the deadline. */
     void onBody(byte[] body) {
-        checkDeadline();
         if (retryHeaders.idempotencyKey() != null) {
             bodyHash = RequestFingerprint.ofBody(body);
         }
@@ -435,11 +443,6 @@ public final class HttpExchange {
     /** As in {@link WriteAttempt}. A read has none. */
     public long deadlineMillis() {
         return retryHeaders.deadlineMillis();
-    }
-
-    /** @throws RefusedAttemptException if the request is a write whose deadline has passed */
-    public void checkDeadline() {
-        loop.cache().checkDeadline(deadlineMillis());
     }
 
     /** The deadline and the idempotency key of the request. To be called after its body was read. */
@@ -514,7 +517,7 @@ public final class HttpExchange {
         if (owners.areKnown()) {
             runGuarded(write);
         } else {
-            owners.whenKnown().thenRunAsync(() -> runGuarded(write), executor());
+            owners.whenKnown().thenRunAsync(() -> admission.admitAgain(write), executor());
         }
     }
 
@@ -540,20 +543,6 @@ public final class HttpExchange {
     }
 
     // ---- staleness
-
-    /** Whether a key that this node lacks may only not have been loaded yet. */
-    public boolean isLoading() {
-        return staleness.isLoading();
-    }
-
-    /** For a request whose answer would rest on a missing key. Returns whether it has refused the request. */
-    public boolean refuseIfLoading() {
-        if (isLoading()) {
-            header(HttpHeaders.RETRY_AFTER, "1").refuse(503, Staleness.LOADING.reason()
-                    + ", so it cannot tell which keys are missing; nothing was changed; retry, or ask another node");
-        }
-        return isLoading();
-    }
 
     /**
      * Answers 304, unless the response would be marked as stale. A cache would add the mark to its stored response,
@@ -698,7 +687,7 @@ public final class HttpExchange {
     }
 
     /** Runs a step that has waited for memory or a lease. It must not see entries that have expired meanwhile. */
-    void runAgain(Step step) {
+    public void runAgain(Step step) {
         begunNanos = loop.cache().nanos();
         runGuarded(step);
     }
@@ -713,6 +702,7 @@ public final class HttpExchange {
         if (status == 503 && !isOutcomeUnknown) {
             response.putHeader(RetryHeaders.REFUSED, "true");
         }
+        admission.end();
         staleness.end();
         if (staleness.isMarked()) {
             String cacheControl = Freshness.ofStale(response.headers().get(HttpHeaders.CACHE_CONTROL));

@@ -4,8 +4,10 @@ import com.google.common.base.Throwables;
 import io.grapevine.base.LogThrottle;
 import io.grapevine.cache.BatchedWrite;
 import io.grapevine.cache.ByteKeyCache;
+import io.grapevine.cache.WriteRouter;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.Policy;
 import io.grapevine.cache.eventloop.WriteBatcher;
-import io.grapevine.cache.eventloop.WriteScheduler;
 import io.grapevine.cache.traffic.RequestTraffic;
 import io.grapevine.driver.HangUp;
 import io.grapevine.driver.LogContext;
@@ -43,7 +45,7 @@ public final class HttpLoop {
     private final HttpService service;
     private final HttpSettings settings;
     private final WriteBatcher<BatchedWrite> writes;
-    private final WriteScheduler scheduler;
+    private final Admission admission;
     private final Etags etags = new Etags();
     private final Freshness freshness;
     private final MediaTypes mediaTypes = new MediaTypes();
@@ -64,7 +66,9 @@ public final class HttpLoop {
         this.service = service;
         // A write without a result runs again on its own, and its failure is reported then.
         this.writes = new WriteBatcher<>(service.cache(), failure -> {});
-        this.scheduler = new WriteScheduler(service.cache());
+        WriteRouter router = service.cache().router();
+        Policy policy = settings.refusesWhenStale() ? Policy.HTTP_REFUSE : Policy.HTTP_MARK;
+        this.admission = router.newAdmission(policy, router.newScheduler());
         this.settings = settings;
         this.freshness = new Freshness(settings.maxAgeNanos(), () -> !service.currentAccess().control().authenticates());
         this.bodies = new BodyReader(settings);
@@ -114,8 +118,8 @@ public final class HttpLoop {
         return writes;
     }
 
-    public WriteScheduler scheduler() {
-        return scheduler;
+    public Admission admission() {
+        return admission;
     }
 
     public BodyReader bodies() {
@@ -224,7 +228,7 @@ public final class HttpLoop {
     /** Called once a second. */
     public void onSecond() {
         if (openWriteCount > 0) {
-            service.cluster().isSettling(cache().nanos());
+            admission.keepLease(cache().nanos());
         }
         date = currentDate();
         responseTimeouts.check(System.nanoTime());

@@ -30,7 +30,13 @@ public record Operation(HttpMethod method, List<Parameter> parameters, List<Para
         /** It evaluates {@code If-Match} and {@code If-None-Match}. */
         CONDITIONAL,
         /** It returns the value of its key; only with {@code values=true} if it has that parameter. */
-        RETURNS_VALUE
+        RETURNS_VALUE,
+        /** If its key is missing, its answer says so. An operation on all keys with a prefix always does. */
+        REPORTS_MISSING,
+        /** If its key is missing, it creates the key. Otherwise, it changes the value. */
+        CREATES_MISSING,
+        /** It takes time in proportion to the stored value, however short its body is. */
+        REWRITES_VALUE
     }
 
     private static final Parameter[] ONLY_FOR_WRITES = {TTL, DRY_RUN, CONFIRM, OVERWRITE, TOKEN};

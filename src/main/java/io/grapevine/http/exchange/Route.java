@@ -2,8 +2,11 @@ package io.grapevine.http.exchange;
 
 import static io.grapevine.http.exchange.Operation.Trait.BODY;
 import static io.grapevine.http.exchange.Operation.Trait.CONDITIONAL;
+import static io.grapevine.http.exchange.Operation.Trait.CREATES_MISSING;
 import static io.grapevine.http.exchange.Operation.Trait.HEAD;
+import static io.grapevine.http.exchange.Operation.Trait.REPORTS_MISSING;
 import static io.grapevine.http.exchange.Operation.Trait.RETURNS_VALUE;
+import static io.grapevine.http.exchange.Operation.Trait.REWRITES_VALUE;
 import static io.grapevine.http.exchange.Operation.changingGet;
 import static io.grapevine.http.exchange.Operation.delete;
 import static io.grapevine.http.exchange.Operation.get;
@@ -56,13 +59,15 @@ import org.jspecify.annotations.Nullable;
  */
 public enum Route {
     ENTRY(Part.CORE, "/v1/entries/{key}", Need.KEY, Subject.ENTRY,
-            get(PATH).with(CONDITIONAL, RETURNS_VALUE),
+            get(PATH).with(CONDITIONAL, RETURNS_VALUE, REPORTS_MISSING),
             put(TTL).with(BODY, CONDITIONAL),
-            patch(TTL).with(BODY, CONDITIONAL),
-            post(TTL).with(BODY, CONDITIONAL),
-            delete().tolerating(TTL).with(CONDITIONAL)),
-    TOUCH(Part.CORE, "/v1/touch/{key}", Need.KEY, Subject.ENTRY, post(TTL, VALUES).with(CONDITIONAL, RETURNS_VALUE)),
-    COUNTER(Part.CORE, "/v1/counters/{key}", Need.KEY, Subject.ENTRY, post(ADD, MIN, MAX, TTL).with(CONDITIONAL)),
+            patch(TTL).with(BODY, CONDITIONAL, CREATES_MISSING, REWRITES_VALUE),
+            post(TTL).with(BODY, CONDITIONAL, CREATES_MISSING, REWRITES_VALUE),
+            delete().tolerating(TTL).with(CONDITIONAL, REPORTS_MISSING)),
+    TOUCH(Part.CORE, "/v1/touch/{key}", Need.KEY, Subject.ENTRY,
+            post(TTL, VALUES).with(CONDITIONAL, RETURNS_VALUE, REPORTS_MISSING)),
+    COUNTER(Part.CORE, "/v1/counters/{key}", Need.KEY, Subject.ENTRY,
+            post(ADD, MIN, MAX, TTL).with(CONDITIONAL, CREATES_MISSING)),
     BATCH_GET(Part.CORE, "/v1/batch/get", Need.KEY_IN_BODY, Subject.KEYS,
             post().with(BODY).without(Trait.CHANGES)),
     BATCH_PUT(Part.CORE, "/v1/batch/put", Need.KEY_IN_BODY, Subject.KEYS, post(TTL).with(BODY)),
@@ -71,8 +76,8 @@ public enum Route {
     REFRESH_ALL(Part.SOURCES, "/v1/refresh", Need.PREFIX, post(PREFIX).tolerating(ALL)),
     ENTRIES(Part.CORE, "/v1/entries", Need.PREFIX, Subject.KEYS,
             get(PREFIX, AFTER, LIMIT, CONTAINS, DELIMITER, DATABASE, Parameter.CHANGES, VALUES)
-                    .tolerating(ALL, DRY_RUN, TOKEN),
-            delete(PREFIX, ALL, DATABASE)),
+                    .tolerating(ALL, DRY_RUN, TOKEN).with(REPORTS_MISSING),
+            delete(PREFIX, ALL, DATABASE).with(REPORTS_MISSING)),
     CHANGES(Part.CORE, "/v1/changes", Need.PREFIX, get(PREFIX, AFTER, LIST, VALUES)),
     CLUSTER(Part.CORE, "/v1/cluster", Need.METRICS, get()),
     MEMBERS(Part.CORE, "/v1/members", Need.METRICS, get(NAME)),
@@ -109,10 +114,10 @@ public enum Route {
     LOCKS(Part.STRONG, "/v1/locks", Need.PREFIX, Subject.KEYS, get(PREFIX, AFTER, LIMIT)),
     BLOB_AVAILABILITY(Part.BLOBS, "/v1/blobs/{key}/availability", Need.KEY, get(SAMPLES)),
     BLOB(Part.BLOBS, "/v1/blobs/{key}", Need.KEY, Subject.DATA,
-            get().with(CONDITIONAL),
+            get().with(CONDITIONAL, REPORTS_MISSING),
             put(TTL).with(BODY, CONDITIONAL),
-            delete().tolerating(TTL).with(CONDITIONAL)),
-    BLOBS(Part.BLOBS, "/v1/blobs", Need.PREFIX, Subject.KEYS, get(PREFIX, AFTER, LIMIT)),
+            delete().tolerating(TTL).with(CONDITIONAL, REPORTS_MISSING)),
+    BLOBS(Part.BLOBS, "/v1/blobs", Need.PREFIX, Subject.KEYS, get(PREFIX, AFTER, LIMIT).with(REPORTS_MISSING)),
     CONTRIBUTIONS(Part.BLOBS, "/v1/contributions", Need.METRICS, get()),
     ACCESS(Part.CORE, "/v1/access", Need.ANY_RIGHT, get()),
     CLIENTS(Part.CORE, "/v1/clients", Need.METRICS, get()),

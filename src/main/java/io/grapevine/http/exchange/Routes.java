@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class Routes {
     private KeyHandler sourceKeys = (exchange, key) -> false;
     private final Map<Route, Map<HttpMethod, Handler>> handlers = new EnumMap<>(Route.class);
     private final Map<String, JsonText.Content> clusterFields = new LinkedHashMap<>();
+    private final Map<Route, Predicate<byte[]>> keyFinders = new EnumMap<>(Route.class);
     private Supplier<@Nullable String> leaderProbe = () -> null;
 
     public Routes(Vertx vertx) {
@@ -103,6 +105,16 @@ public final class Routes {
         } else {
             handler.handle(exchange);
         }
+    }
+
+    /** Says whether this node has a key, for a route whose keys are no entries. */
+    public void findKeysBy(Route route, Predicate<byte[]> finder) {
+        keyFinders.put(route, finder);
+    }
+
+    boolean lacks(Route route, byte[] key) {
+        Predicate<byte[]> finder = keyFinders.get(route);
+        return finder != null && !finder.test(key);
     }
 
     /** Registers the handler of {@link Route#ENTRY} for the keys whose owner is a source. */

@@ -3,6 +3,7 @@ package io.grapevine.http.exchange;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.ReadBarrier;
 import io.grapevine.http.syntax.BadRequestException;
+import io.grapevine.node.Staleness;
 import io.vertx.core.http.HttpHeaders;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -111,9 +112,11 @@ public final class StrongRead {
             end(() -> {
                 exchange.header(ConsistencyHeaders.STALE, "true");
                 if (exchange.loop().service().cluster().isLoading()) {
-                    exchange.staleness().onStrongKeysLoading();
+                    exchange.requestWait().begin(Staleness.LOADING, false);
                 }
-                readHere();
+                if (exchange.admission().admitsOwnCopy(true)) {
+                    readHere();
+                }
             });
         } else if (cache.nanos() - exchange.begunNanos() > TimeUnit.SECONDS.toNanos(LEADER_SECONDS)) {
             end(() -> exchange.header(HttpHeaders.RETRY_AFTER, "1").refuseWithReason(503, "this node has not caught up"

@@ -7,10 +7,11 @@ import io.grapevine.cache.Precondition;
 import io.grapevine.cache.SourceServers;
 import io.grapevine.cache.SourceServers.SourceValue;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.admin.Cluster;
+import io.grapevine.cache.admission.KeyUse;
 import io.grapevine.http.entries.NativeApi;
 import io.grapevine.http.entries.NotFoundBody;
 import io.grapevine.http.entries.WriteOptionsParser;
+import io.grapevine.http.exchange.BodyKeys;
 import io.grapevine.http.exchange.ExchangeStaleness;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.exchange.Problem;
@@ -105,20 +106,9 @@ public final class FastPathEntries {
         }
     }
 
-    /** The node's state for a request that has read nothing yet; null if Vert.x has to delay or refuse it. */
-    private @Nullable Staleness admit(long nanos) {
-        Cluster cluster = loop.service().cluster();
-        if (cluster.isSettling(nanos)) {
-            return null;
-        }
-        Staleness staleness = cluster.staleness(nanos);
-        boolean mayRefuse = loop.settings().refusesWhenStale() && (staleness.isStale() || cluster.followsPause(nanos));
-        return mayRefuse ? null : staleness;
-    }
-
     private boolean answerGet(byte[] key, boolean keepAlive) {
         long nanos = nanos();
-        Staleness staleness = admit(nanos);
+        Staleness staleness = loop.admission().tryAdmit(KeyUse.READ, nanos);
         if (staleness == null) {
             return false;
         }
@@ -132,7 +122,7 @@ public final class FastPathEntries {
             return false;
         }
         CacheEntry entry = cache.getMerged(key, nanos);
-        if (entry == null && staleness == Staleness.LOADING) {
+        if (entry == null && staleness.isStale() && loop.admission().tryAdmit(KeyUse.READ_MISSING, nanos) == null) {
             return false;
         } else if (entry == null) {
             byte[] problem = NotFoundBody.bytes(key);
@@ -213,10 +203,9 @@ public final class FastPathEntries {
 
     private @Nullable FastPathPut admitPut(Function<byte[], HttpRequest> request, byte[] packed, WriteOptions options) {
         long nanos = nanos();
-        Staleness staleness = loop.scheduler().isOpen() ? admit(nanos) : null;
-        return staleness == null || staleness == Staleness.LOADING && options.ttlNanos() == WriteOptions.KEEP_TTL
-                ? null
-                : new FastPathPut(request, packed, options, nanos, staleness);
+        KeyUse use = BodyKeys.useOfPut(Precondition.NONE, options.ttlNanos() == WriteOptions.KEEP_TTL);
+        Staleness staleness = loop.admission().tryAdmit(use, nanos);
+        return staleness == null ? null : new FastPathPut(request, packed, options, nanos, staleness);
     }
 
     /** The entry with room for a value of this length; null if the write is not a plain one of this node, or is refused. */

@@ -4,7 +4,6 @@ import io.grapevine.cache.Change;
 import io.grapevine.cache.ChangeLog;
 import io.grapevine.cache.Changes;
 import io.grapevine.cache.Scan;
-import io.grapevine.cache.admin.Cluster;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.guard.AccessGuard;
 import io.vertx.core.Context;
@@ -277,12 +276,7 @@ final class ChangeFeed {
 
     /** Called once a second. */
     void onSecond(@Nullable AccessGuard guard) {
-        Cluster cluster = loop.service().cluster();
-        if (cluster.isSettling(loop.cache().nanos())) {
-            cluster.whenSettled(() -> later(this::checkStaleness));
-        } else {
-            checkStaleness();
-        }
+        loop.admission().whenSettled(this::later, this::checkStaleness);
         for (FeedReader reader : List.copyOf(readers)) {
             reader.onSecond();
             if (guard != null) {

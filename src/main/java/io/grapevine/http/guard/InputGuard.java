@@ -86,7 +86,6 @@ public final class InputGuard {
                         accepted.run();
                     }));
         } else {
-            exchange.checkDeadline();
             accepted.run();
         }
     }

@@ -12,6 +12,7 @@ import io.grapevine.http.syntax.JsonText;
 import io.grapevine.http.syntax.MediaType;
 import io.grapevine.http.syntax.Query;
 import io.grapevine.http.syntax.Quote;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.node.Readiness;
 import io.grapevine.node.Staleness;
 import io.netty.util.AsciiString;
@@ -80,15 +81,14 @@ public final class AdminRoutes {
 
     private void viewCluster(HttpExchange exchange) {
         byte[] json = ClusterJson.of(cluster.view(), cluster.roundTripNanos(), cluster.goneNanos(),
-                cluster.reportedStaleness(), loop.cache().router().gate().syncsWrites(),
+                cluster.currentStatus(), loop.cache().nanos(), loop.cache().router().gate().syncsWrites(),
                 loop.settings().refusesWhenStale(), cluster.roster(), cluster.slowMembers(), routes.clusterFields());
         exchange.header(HttpHeaders.CACHE_CONTROL, "no-store").answer(200, MediaType.JSON, json);
     }
 
     private void ready(HttpExchange exchange) throws BadRequestException {
-        boolean needsLease = exchange.query().isTrue("fresh") || exchange.query().isTrue("unlessNeeded");
-        if (needsLease && cluster.isSettling(exchange.begunNanos())) {
-            exchange.staleness().awaitLease(() -> answerReady(exchange));
+        if (exchange.query().isTrue("fresh") || exchange.query().isTrue("unlessNeeded")) {
+            loop.admission().whenSettled(exchange.executor(), () -> exchange.runAgain(() -> answerReady(exchange)));
         } else {
             answerReady(exchange);
         }
@@ -99,8 +99,9 @@ public final class AdminRoutes {
         boolean needsLeader = exchange.query().isTrue("strong");
         String failure = needsLeader ? routes.leaderProbeFailure() : null;
         boolean needsFresh = exchange.query().isTrue("fresh");
-        Readiness readiness = cluster.probe();
-        Staleness staleness = cluster.staleness(exchange.begunNanos());
+        NodeStatus status = cluster.currentStatus();
+        Readiness readiness = status.probe();
+        Staleness staleness = status.stalenessAt(exchange.begunNanos());
         if (failure == null && needsFresh && staleness.isStale()) {
             failure = "stale: " + staleness.reason();
         }

@@ -5,8 +5,8 @@ import io.grapevine.base.Origin;
 import io.grapevine.base.ProductVersion;
 import io.grapevine.http.syntax.JsonText;
 import io.grapevine.node.ClusterView;
+import io.grapevine.node.NodeStatus;
 import io.grapevine.node.RosterReport;
-import io.grapevine.node.Staleness;
 import io.grapevine.ops.admin.RosterJson;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.MemberState;
@@ -35,12 +35,12 @@ final class ClusterJson {
      * @param fieldsOfParts what the optional parts add
      */
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
-            Staleness staleness, boolean syncsWrites, boolean refusesWhenStale, RosterReport roster,
+            NodeStatus status, long nanos, boolean syncsWrites, boolean refusesWhenStale, RosterReport roster,
             List<String> slowNames, Collection<JsonText.Content> fieldsOfParts) {
         // The generator hands a small view over in one piece, so a buffer that starts empty gets its exact size.
         return JsonText.write(0, json -> {
             json.writeStartObject();
-            writeSelf(json, view, staleness, syncsWrites, refusesWhenStale);
+            writeSelf(json, view, status, nanos, syncsWrites, refusesWhenStale);
             Map<Origin, ReplicationLag> lags = new HashMap<>();
             view.queues().forEach(queue -> lags.put(queue.peer(), queue.lag()));
             json.writeArrayFieldStart("members");
@@ -76,17 +76,17 @@ final class ClusterJson {
         });
     }
 
-    private static void writeSelf(JsonGenerator json, ClusterView view, Staleness staleness, boolean syncsWrites,
-            boolean refusesWhenStale) throws IOException {
+    private static void writeSelf(JsonGenerator json, ClusterView view, NodeStatus status, long nanos,
+            boolean syncsWrites, boolean refusesWhenStale) throws IOException {
         json.writeObjectFieldStart("self");
         json.writeStringField("name", view.self().name());
         json.writeStringField("origin", view.self().origin().toString());
         json.writeBooleanField("connected", view.connected());
         // Gossip tells only whether a member has the merged entries. Of itself, a node knows what its probe answers.
-        writeState(json, view.self(), view.readiness().ready());
+        writeState(json, view.self(), status.readiness().ready());
         json.writeStringField("version", VERSION);
-        json.writeStringField("readiness", view.readiness().reason());
-        json.writeStringField("stale", staleness.code());
+        json.writeStringField("readiness", status.readiness().reason());
+        json.writeStringField("stale", status.reportedAt(nanos).code());
         json.writeStringField("whenStale", refusesWhenStale ? "refuse" : "mark");
         json.writeBooleanField("syncWrites", syncsWrites && view.whyNotSynchronous() == null);
         json.writeNumberField("entries", view.entries());

@@ -110,11 +110,11 @@ final class RedisApi {
     private void run(
             HttpExchange exchange, int database, RedisRequest request, boolean isBase64,
             @Nullable SyncToken session) {
-        exchange.checkDeadline();
         AccessControl access = loop.service().access();
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Channel connection = exchange.channel();
-        Runnable end = commands.runner().run(connection, exchange.requestWait(), caller, database, request.commands(),
+        Runnable end = commands.runner().run(connection, exchange.requestWait(), exchange.deadlineMillis(),
+                loop.settings().refusesWhenStale(), caller, database, request.commands(),
                 session == null ? null : session::onKey, exchange.memory()::moveTo, (replies, lease) -> {
             exchange.memory().takeFrom(lease);
             if (session != null) {

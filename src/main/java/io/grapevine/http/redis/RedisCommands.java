@@ -26,6 +26,8 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner) {
          *
          * @param origin that connection
          * @param wait that of the request, which gets the writes of the commands
+         * @param deadlineMillis the Unix time from which no write may begin, as in {@code WriteAttempt}
+         * @param refusesWhenStale the value of {@code http.whenStale}, for commands that have had to wait
          * @param caller who sends it; null if everybody may do everything
          * @param commands in the Redis protocol, at least one
          * @param onKey gets the {@linkplain io.grapevine.cache.Cache#address address} of each key that a command names; null if nobody wants to know
@@ -34,7 +36,8 @@ public record RedisCommands(int databases, boolean runsScripts, Runner runner) {
          *     commands if they are too long together, or if the client leaves or the node stops before
          * @return ends the commands when the client has gone
          */
-        Runnable run(Channel origin, RequestWait wait, @Nullable Caller caller, int database, ByteBuf commands,
+        Runnable run(Channel origin, RequestWait wait, long deadlineMillis, boolean refusesWhenStale,
+                @Nullable Caller caller, int database, ByteBuf commands,
                 @Nullable Consumer<byte[]> onKey, Consumer<BufferBudget.Lease> onLease,
                 BiConsumer<ByteBuf, BufferBudget.Lease> onReplies);
     }

@@ -2,6 +2,7 @@ package io.grapevine.http.redis;
 
 import io.grapevine.access.AccessControl;
 import io.grapevine.access.Caller;
+import io.grapevine.base.WriteAttempt;
 import io.grapevine.http.exchange.HttpExchange;
 import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.syntax.BadRequestException;
@@ -82,7 +83,8 @@ final class RestoreApi {
         Caller caller = access == null ? null : exchange.caller(access.anonymous());
         Promise<byte[]> answered = Promise.promise();
         // The lease of the body covers the commands, whose replies are short.
-        commands.runner().run(exchange.channel(), exchange.requestWait(), caller, database, batch, null,
+        commands.runner().run(exchange.channel(), exchange.requestWait(), WriteAttempt.NO_DEADLINE, false,
+                caller, database, batch, null,
                 BufferBudget.Lease::exempt, (replies, lease) -> {
             byte[] bytes = ByteBufUtil.getBytes(replies);
             replies.release();

@@ -11,12 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Limits the memory that half-read requests and unsent replies take, for all clients of all ports together. Thread-safe.
  *
- * <p>Each connection or request has a {@link Lease}, and asks for memory before it reads the rest of a request or builds a reply. Three rules decide:
+ * <p>Each connection or request has a {@link Lease}, and asks for memory before it reads the rest of a request or builds a reply. Four rules decide:
  *
  * <ul>
  * <li><b>Up to {@link #FREE_BYTES} need no lease.</b> Small requests never wait, and never take this object's lock.
  * <li><b>A lease may grow if as much stays free as it then has</b>, or a quarter of the budget. So a crowd leaves room for all requests that are smaller than
  *     its own. This is the dynamic threshold with which network switches share their buffers. Short requests also have an eighth more to themselves.
+ * <li><b>Uploads leave room for reads</b>, because a write may keep its memory while it waits for distant peers. They
+ *     leave three sixteenths of the budget free, and half of the reserve for short requests.
  * <li><b>One lease at a time is outside the budget</b> (the overdraft), and the one that has waited longest is next. So a request that is larger than the
  *     budget runs, and half-read requests cannot deadlock by waiting for each other's memory.
  * </ul>
@@ -120,7 +122,7 @@ public final class BufferBudget {
     // ---- under the lock
 
     private long wantedFreeBytes(Lease lease, long bytes) {
-        return bytes - lease.bytes + Math.min(bytes, maxBytes / 4);
+        return bytes - lease.bytes + Math.min(bytes + (lease.isUpload ? maxBytes / 16 * 3 : 0), maxBytes / 4);
     }
 
     private boolean fits(Lease lease, long bytes) {
@@ -129,6 +131,16 @@ public final class BufferBudget {
 
     private long freeReserveBytes() {
         return maxBytes / 8 - reservedBytes;
+    }
+
+    private boolean fitsInReserve(Lease lease, long bytes) {
+        return bytes <= SHORT_BYTES
+                && 2 * bytes - lease.bytes <= freeReserveBytes() - (lease.isUpload ? maxBytes / 16 : 0);
+    }
+
+    /** The least that has to be free, in the budget or in its reserve, before a lease can have this size. */
+    private long leastFreeBytes(Lease lease, long bytes) {
+        return bytes - lease.bytes + Math.min(bytes, maxBytes / 4);
     }
 
     /** Whether so much could not be refused that there is no room for the overdraft. */
@@ -144,7 +156,7 @@ public final class BufferBudget {
                 overdraft = null;
             }
         } else if (bytes > lease.bytes && !fits(lease, bytes)) {
-            if (bytes <= SHORT_BYTES && wantedFreeBytes(lease, bytes) <= freeReserveBytes()) {
+            if (fitsInReserve(lease, bytes)) {
                 setReserved(lease, lease.reservedBytes + bytes - lease.bytes);
             } else if (overdraft == null && !isOverfull()) {
                 resize(lease, 0);
@@ -173,7 +185,7 @@ public final class BufferBudget {
         lease.wantedBytes = wantedBytes;
         waiting.put(lease.ticket, lease);
         waitingBytes += lease.bytes;
-        leastWantedFreeBytes = Math.min(leastWantedFreeBytes, wantedFreeBytes(lease, wantedBytes));
+        leastWantedFreeBytes = Math.min(leastWantedFreeBytes, leastFreeBytes(lease, wantedBytes));
     }
 
     private void stopWaiting(Lease lease) {
@@ -194,7 +206,7 @@ public final class BufferBudget {
                     waitingBytes -= heldBytes;
                     lease.owner.execute(lease.onGranted);
                 } else {
-                    leastWantedFreeBytes = Math.min(leastWantedFreeBytes, wantedFreeBytes(lease, lease.wantedBytes));
+                    leastWantedFreeBytes = Math.min(leastWantedFreeBytes, leastFreeBytes(lease, lease.wantedBytes));
                 }
             }
         }
@@ -217,6 +229,8 @@ public final class BufferBudget {
         /** Whether it has memory or waits. Only the owner changes it, so the owner reads it without the lock. */
         private boolean active;
         private boolean isExempt;
+        /** Whether its last request was for the input of a client. */
+        private boolean isUpload;
 
         private Lease(Executor owner, Runnable onGranted) {
             this.owner = owner;
@@ -236,12 +250,22 @@ public final class BufferBudget {
          * @return false if it waits
          */
         public boolean request(long heldBytes, long neededBytes) {
+            return request(heldBytes, neededBytes, false);
+        }
+
+        /** As {@link #request}, for the rest of a request body or a command. */
+        public boolean requestForUpload(long heldBytes, long neededBytes) {
+            return request(heldBytes, neededBytes, true);
+        }
+
+        private boolean request(long heldBytes, long neededBytes, boolean forUpload) {
             if (isExempt || !active && neededBytes <= FREE_BYTES) {
                 return true;
             }
             active = neededBytes > FREE_BYTES;
             synchronized (BufferBudget.this) {
                 stopWaiting(this);
+                isUpload = forUpload;
                 boolean granted = tryResize(this, active ? neededBytes : 0);
                 if (!granted) {
                     resize(this, heldBytes > FREE_BYTES ? heldBytes : 0);
@@ -271,6 +295,7 @@ public final class BufferBudget {
             }
             synchronized (BufferBudget.this) {
                 stopWaiting(this);
+                isUpload = false;
                 boolean granted = neededBytes <= bytes || tryResize(this, neededBytes);
                 active |= granted;
                 onChanged();

@@ -29,6 +29,11 @@ public interface Connection {
 
     Replies replies();
 
+    /** Null for a {@link LeaderConnection}, because the node of the client has admitted its commands. */
+    default @Nullable CommandAdmission admission() {
+        return null;
+    }
+
     /** Whether the client can still get an answer. */
     boolean isOpen();
 

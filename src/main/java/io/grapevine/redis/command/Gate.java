@@ -47,7 +47,6 @@ public final class Gate {
     private final CommandWatch watch;
     private final Runnable afterEach;
     private final FullCacheRules fullCache;
-    private final StaleCommands stale;
     private final UnchangedCommands unchanged;
     private @Nullable Places places;
 
@@ -67,7 +66,6 @@ public final class Gate {
         this.watch = watch;
         this.afterEach = afterEach;
         this.fullCache = new FullCacheRules(admission);
-        this.stale = new StaleCommands(loop);
         this.unchanged = new UnchangedCommands(cache);
     }
 
@@ -162,20 +160,25 @@ public final class Gate {
             transaction.add(command, request);
             return QUEUED;
         }
-        return route(client, command, request, true);
+        CommandAdmission admission = client.connection().admission();
+        if (admission != null) {
+            admission.begin(command);
+        }
+        return route(client, command, request);
     }
 
-    private Handler route(Client client, Command command, Request request, boolean mayWait) throws CommandException {
+    private Handler route(Client client, Command command, Request request) throws CommandException {
+        CommandAdmission admission = client.connection().admission();
         Handler elsewhere = places().handler(client, command, request);
+        if (admission == null) {
+            if (elsewhere == null) {
+                checkLoaded(command);
+            }
+        } else if (!admission.admit(request, elsewhere == null)) {
+            return admission.afterWait((same, kept, into) -> route(same, command, kept).run(same, kept, into));
+        }
         if (elsewhere != null) {
             return elsewhere;
-        }
-        if (mayWait && stale.mustWait(client, command, loading.isOn())) {
-            return stale.afterWait((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
-        }
-        checkLoaded(command);
-        if (stale.mustCatchUp(client, command, request)) {
-            return stale.afterCatchUp((same, kept, into) -> route(same, command, kept, false).run(same, kept, into));
         }
         begin(client, command, request);
         if (fullCache.applyTo(command)) {

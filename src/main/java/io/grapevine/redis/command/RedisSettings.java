@@ -21,9 +21,11 @@ import org.jspecify.annotations.Nullable;
  * @param advertisedHost where clients of the cluster reach the node; null for the address by which they have found it
  * @param advertisedPort the port there; 0 for the one by which they have found it
  * @param scriptMillis how long a script may run, at least 1
+ * @param refusesWhenStale whether clients of the port get errors instead of answers that may be stale
  */
 public record RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis, String keyspaceEvents,
-        int eventLoops, int databases, boolean cluster, @Nullable String advertisedHost, int advertisedPort, int scriptMillis) {
+        int eventLoops, int databases, boolean cluster, @Nullable String advertisedHost, int advertisedPort, int scriptMillis,
+        boolean refusesWhenStale) {
 
     /** As in Redis. */
     public static final int DATABASES = 16;
@@ -50,47 +52,55 @@ public record RedisSettings(String host, int port, int maxConnections, int timeo
     /** Without events. */
     public RedisSettings(String host, int port, int maxConnections, int timeoutMillis, int drainTimeoutMillis) {
         this(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, "", defaultEventLoops(), DATABASES, false, null, 0,
-                ScriptLimits.DEFAULT_MILLIS);
+                ScriptLimits.DEFAULT_MILLIS, false);
     }
 
     /** The same settings with other events. */
     public RedisSettings withKeyspaceEvents(String letters) {
         return new RedisSettings(
                 host, port, maxConnections, timeoutMillis, drainTimeoutMillis, letters, eventLoops, databases, cluster, advertisedHost, advertisedPort,
-                scriptMillis);
+                scriptMillis, refusesWhenStale);
     }
 
     /** The same settings with another number of event loops. */
     public RedisSettings withEventLoops(int loops) {
         return new RedisSettings(
                 host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, loops, databases, cluster, advertisedHost, advertisedPort,
-                scriptMillis);
+                scriptMillis, refusesWhenStale);
     }
 
     /** The same settings with another number of databases. */
     public RedisSettings withDatabases(int count) {
         return new RedisSettings(
                 host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, count, cluster, advertisedHost, advertisedPort,
-                scriptMillis);
+                scriptMillis, refusesWhenStale);
     }
 
     /** The same settings as a cluster of one shard, or not. */
     public RedisSettings withCluster(boolean is) {
         return new RedisSettings(
                 host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, is, advertisedHost, advertisedPort,
-                scriptMillis);
+                scriptMillis, refusesWhenStale);
     }
 
     /** The same settings with another address for clients of the cluster. */
     public RedisSettings withAdvertised(String name, int portOrZero) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero, scriptMillis);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, name, portOrZero, scriptMillis,
+                refusesWhenStale);
     }
 
     /** The same settings with another time limit for scripts. */
     public RedisSettings withScriptMillis(int millis) {
         return new RedisSettings(
-                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, advertisedHost, advertisedPort, millis);
+                host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents, eventLoops, databases, cluster, advertisedHost, advertisedPort, millis,
+                refusesWhenStale);
+    }
+
+    /** The same settings with another value of {@code redis.whenStale}. */
+    public RedisSettings withRefusalWhenStale(boolean refuses) {
+        return new RedisSettings(host, port, maxConnections, timeoutMillis, drainTimeoutMillis, keyspaceEvents,
+                eventLoops, databases, cluster, advertisedHost, advertisedPort, scriptMillis, refuses);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.grapevine.redis.command;
 
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.net.tls.BufferBudget;
+import io.grapevine.node.Staleness;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -27,6 +28,7 @@ public final class Replies {
     private final LoopContext loop;
     private final Channel channel;
     private final RequestWait wait;
+    private final boolean refusesWhenStale;
     private final Runnable onReleased;
     private final Runnable release = this::release;
     private long writtenBytes;
@@ -38,11 +40,15 @@ public final class Replies {
     /** Called when everything was sent; null as long as the connection goes on. */
     private @Nullable Runnable onEnd;
 
-    /** @param onReleased called when replies are held back no more, and when long ones have left */
-    public Replies(LoopContext loop, Channel channel, RequestWait wait, Runnable onReleased) {
+    /**
+     * @param refusesWhenStale whether no reply may leave that HTTP would mark as stale
+     * @param onReleased called when replies are held back no more, and when long ones have left
+     */
+    public Replies(LoopContext loop, Channel channel, RequestWait wait, boolean refusesWhenStale, Runnable onReleased) {
         this.loop = loop;
         this.channel = channel;
         this.wait = wait;
+        this.refusesWhenStale = refusesWhenStale;
         this.onReleased = onReleased;
     }
 
@@ -76,6 +82,20 @@ public final class Replies {
     /** What the unsent replies wait for. They leave in order, so all commands of the connection share it. */
     public RequestWait requestWait() {
         return wait;
+    }
+
+    /** A write to merged keys begins on a node in this state. */
+    void onWrite(Staleness staleness) {
+        if (refusesWhenStale) {
+            wait.begin(staleness, true);
+        }
+    }
+
+    /** All commands have their replies. Once those have left, they do not count for the next verdict. */
+    public void onAllAnswered() {
+        if (refusesWhenStale && !heldBack) {
+            wait.reset();
+        }
     }
 
     /** Whether replies are held back. */
@@ -136,6 +156,12 @@ public final class Replies {
     }
 
     private void flush() {
+        if (refusesWhenStale && wait.verdict(true) == RequestWait.Verdict.REFUSE) {
+            // The write has run, so an error would lie. To a Redis client, only a lost connection says "unknown".
+            // A close above the TLS handler would send the replies first.
+            channel.unsafe().close(channel.voidPromise());
+            return;
+        }
         Runnable then = onEnd;
         if (then == null) {
             channel.flush();

@@ -60,7 +60,7 @@ public record SharedState(
         return new SharedState(steps, counters, new ScriptCache(SharedScripts.of(cache)),
                 new FunctionRegistry(SharedScripts.of(cache).libraries(), cluster.nodeName()), clients, new AtomicLong(), channels,
                 new KeyEvents(cache, channels, configured.keyspaceEvents()), new Tracking(cache, clients), new ConcurrentHashMap<>(),
-                counters.traffic().commands(), counters.traffic().slowLog(), counters.traffic().monitors(), new Loading(cache, cluster),
+                counters.traffic().commands(), counters.traffic().slowLog(), counters.traffic().monitors(), new Loading(cluster),
                 new Activity(counters), waiting, new ScanCursors(),
                 new HashSlotScans(cache), System.currentTimeMillis() / 1_000);
     }

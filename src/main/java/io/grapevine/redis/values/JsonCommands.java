@@ -193,7 +193,7 @@ public final class JsonCommands {
     private boolean set(Consumer<WriteResult> onWrite, byte[] key, Setting setting) {
         Supplier<Boolean> change = () -> set(onWrite, key, List.of(setting), new Work());
         return setting.only == Only.ALWAYS ? change.get()
-                : entries.cache().router().staleChanges().conditionally(change);
+                : entries.cache().router().conditionally(change);
     }
 
     /** Makes one setting after the other. Returns whether there was a place for each. */

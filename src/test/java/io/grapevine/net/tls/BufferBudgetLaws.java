@@ -33,12 +33,26 @@ final class BufferBudgetLaws {
         /** Returns whether it has finished. */
         boolean step(Random random) {
             long next = Math.min(totalBytes, heldBytes + 1 + random.nextLong(totalBytes));
-            isWaiting = !lease.request(heldBytes, next);
+            isWaiting = !(totalBytes % 2 == 0 ? lease.request(heldBytes, next) : lease.requestForUpload(heldBytes, next));
             heldBytes = isWaiting ? heldBytes : next;
             if (heldBytes == totalBytes) {
                 lease.release();
             }
             return heldBytes == totalBytes;
+        }
+    }
+
+    @Test
+    void aCrowdOfUploadsLeavesRoomForReads() {
+        for (int uploadBytes = 8 << 10; uploadBytes < BUDGET; uploadBytes *= 3) {
+            BufferBudget crowded = new BufferBudget(BUDGET);
+            for (int i = 0; i < 5_000; i++) {
+                crowded.lease(granted::add, () -> {}).requestForUpload(0, uploadBytes);
+            }
+
+            assertThat(crowded.waitingCount()).isPositive();
+            assertThat(crowded.lease(granted::add, () -> {}).request(0, BUDGET / 16)).as("%d", uploadBytes).isTrue();
+            assertThat(crowded.lease(granted::add, () -> {}).request(0, 100_000)).as("%d", uploadBytes).isTrue();
         }
     }
 

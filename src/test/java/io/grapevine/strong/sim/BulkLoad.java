@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.cache.admission.Work;
 
 /** Connections that each write one batch of entries after the other, until they have written a number of batches. */
 final class BulkLoad {
@@ -46,7 +48,7 @@ final class BulkLoad {
         byte[] value = new byte[VALUE_BYTES];
         simulator.random.nextBytes(value);
         SimulatedRequest request = clients.requestAt(node);
-        request.beginBatch(BATCH_ENTRIES * VALUE_BYTES, () -> {
+        request.begin(KeyUse.WRITE, new Work(BATCH_ENTRIES, BATCH_ENTRIES * VALUE_BYTES, 0), () -> {
             for (int i = 0; i < BATCH_ENTRIES; i++) {
                 byte[] key = (prefix + i).getBytes(UTF_8);
                 node.cache().router().tryHere(EntryWrite.put(key, value, WriteOptions.DEFAULT));

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grapevine.cache.WriteOptions;
+import io.grapevine.cache.admission.Policy;
 import io.grapevine.strong.sim.Deployment.Layout;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
@@ -41,6 +42,31 @@ final class BulkLoadScenario {
 
                 assertThat(load.markedCount()).isZero();
                 assertThat(durations).hasSizeGreaterThan(5).allMatch(nanos -> nanos < 500 * MILLI);
+            }
+        });
+    }
+
+    /** The sessions cost more than the batches, so even a fair turn comes too late for their clients. */
+    @Test
+    void aPutThatItsClientHasGivenUpDoesNotUndoALogout() {
+        holds(TestSize.seed(1), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                deployment.cluster.network.setLatency(8 * MILLI);
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                run.clients.policy = Policy.HTTP_REFUSE;
+                run.clients.givesUp = true;
+                run.clients.read(SECOND);
+                BulkLoad load = new BulkLoad(run, CONNECTIONS + 20);
+                load.connect(run.process(0), CONNECTIONS);
+                List<String> sessions = List.of("plain-0", "plain-1", "plain-2");
+                sessions.forEach(key -> run.clients.write(run.process(0), key, FreshnessJudge.Kind.PUT, 250_000));
+
+                assertThat(simulator.runUntil(load::isDone, 60 * SECOND)).isTrue();
+                simulator.run(2 * SECOND);
+                sessions.forEach(run.clients::readEverywhere);
+                simulator.run(SECOND);
+
+                assertThat(run.clients.droppedCount).isEqualTo(sessions.size());
             }
         });
     }

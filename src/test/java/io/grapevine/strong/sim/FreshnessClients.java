@@ -1,6 +1,7 @@
 package io.grapevine.strong.sim;
 
 import static io.grapevine.strong.sim.Simulator.MILLI;
+import static io.grapevine.strong.sim.Simulator.SECOND;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grapevine.cache.Acks;
@@ -12,6 +13,9 @@ import io.grapevine.cache.EntryWrite;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.cache.admission.Policy;
+import io.grapevine.cache.admission.Work;
 import io.grapevine.strong.sim.FreshnessJudge.Kind;
 import io.grapevine.strong.sim.FreshnessJudge.Write;
 import io.grapevine.strong.sim.MergedStep.ValueType;
@@ -54,6 +58,13 @@ final class FreshnessClients {
 
     /** The nodes whose answers have to be current even if they are marked, because a client there ignores the mark. */
     Predicate<NodeProcess> hasPlainClient = node -> false;
+
+    /** The value of {@code http.whenStale} on all nodes. To be set before the first request. */
+    Policy policy = Policy.HTTP_MARK;
+    /** Whether clients give up on a slow put, repeat it at another node, and then remove its key. */
+    boolean givesUp;
+    /** The puts that a node has dropped, because their clients had given up. */
+    int droppedCount;
 
     private final Deployment deployment;
     private final Simulator simulator;
@@ -123,11 +134,28 @@ final class FreshnessClients {
 
     void write(NodeProcess node, String key, Kind kind, int padding) {
         Write write = judge.begin(key, kind, node, simulator.nanos());
-        send(node, key, write, padding);
-        if (kind == Kind.ADD && simulator.chance(optionShare)) {
+        SimulatedRequest request = send(node, key, write, padding, () -> {});
+        if (kind == Kind.PUT && givesUp) {
+            simulator.after(simulator.duration(SECOND, 2 * SECOND), () -> giveUpIfUnanswered(request, key, write));
+        } else if (kind == Kind.ADD && simulator.chance(optionShare)) {
             repeatSoon(key, write);
         } else if (kind == Kind.ADD) {
             removable.computeIfAbsent(key, first -> new ArrayDeque<>()).add(write);
+        }
+    }
+
+    /** As a client that saves a session, and then logs out. */
+    private void giveUpIfUnanswered(SimulatedRequest request, String key, Write first) {
+        List<NodeProcess> others = targets().stream()
+                .filter(node -> !node.toString().equals(first.node))
+                .toList();
+        if (first.repliedNanos == Long.MAX_VALUE && !others.isEmpty()) {
+            request.giveUp();
+            first.isGivenUp = true;
+            first.repliedNanos = simulator.nanos();
+            NodeProcess other = simulator.pick(others);
+            Write retry = judge.follow(key, first, Kind.PUT, other, simulator.nanos());
+            send(other, key, retry, 0, () -> write(other, key, Kind.DELETE, 0));
         }
     }
 
@@ -135,7 +163,7 @@ final class FreshnessClients {
         Write added = removable.getOrDefault(key, new ArrayDeque<>()).poll();
         if (added != null && added.isPromised) {
             Write removal = judge.follow(key, added, Kind.REMOVE, node, simulator.nanos());
-            send(node, key, removal, 0);
+            send(node, key, removal, 0, () -> {});
             repeatSoon(key, removal);
         }
     }
@@ -146,42 +174,59 @@ final class FreshnessClients {
             List<NodeProcess> nodes = targets();
             if (!nodes.isEmpty()) {
                 NodeProcess node = simulator.pick(nodes);
-                send(node, key, judge.follow(key, first, first.kind, node, simulator.nanos()), 0);
+                send(node, key, judge.follow(key, first, first.kind, node, simulator.nanos()), 0, () -> {});
             }
         });
     }
 
-    private void send(NodeProcess node, String key, Write write, int padding) {
+    /** @param then what the client does after the reply */
+    private SimulatedRequest send(NodeProcess node, String key, Write write, int padding, Runnable then) {
         SimulatedRequest request = requestAt(node);
-        request.begin(true, () -> {
+        request.onRefused = () -> {
+            write.isRefused = true;
+            if (write.isGivenUp) {
+                droppedCount++;
+            } else {
+                write.repliedNanos = simulator.nanos();
+                marking.add(node.machine());
+            }
+        };
+        request.begin(KeyUse.WRITE, Work.ofEntry(padding), () -> {
             if (!simulator.chance(optionShare)) {
-                handle(request, node, key, write, padding).run();
+                handle(request, node, key, write, padding, then).run();
                 return;
             }
             ConsistentRequest inSession = node.cache().consistency().request(session, key.getBytes(UTF_8), null);
             request.whenConsistent(inSession, () -> {
-                Runnable reply = handle(request, node, key, write, padding);
+                Runnable reply = handle(request, node, key, write, padding, then);
                 return () -> {
                     session = inSession.token();
                     reply.run();
                 };
             });
         });
+        return request;
     }
 
     /** Makes a write, and returns the step that replies. */
-    private Runnable handle(SimulatedRequest request, NodeProcess node, String key, Write write, int padding) {
+    private Runnable handle(
+            SimulatedRequest request, NodeProcess node, String key, Write write, int padding, Runnable then) {
         long startedNanos = simulator.nanos();
         boolean isDone =
                 key.startsWith("plain") || NodeClient.at(node.machine()).shows(key);
         WriteResult result = isDone ? apply(node.cache(), key, write, padding) : null;
         Runnable reply = () -> request.reply(isMarked -> {
-            write.repliedNanos = simulator.nanos();
-            write.isPromised = !isMarked && isDone;
+            if (!write.isGivenUp) {
+                write.repliedNanos = simulator.nanos();
+                write.isPromised = !isMarked && isDone;
+            }
             (isMarked ? marking : serving).add(node.machine());
             longestWriteNanos = Math.max(longestWriteNanos, simulator.nanos() - startedNanos);
             simulator.trace.detail("CLIENT", () -> key + ": " + write);
-            simulator.after(1, () -> readEverywhere(key));
+            simulator.after(1, () -> {
+                readEverywhere(key);
+                then.run();
+            });
         });
         if (result == null || !result.isDone() || !simulator.chance(optionShare)) {
             return reply;
@@ -196,7 +241,8 @@ final class FreshnessClients {
         long beganNanos = simulator.nanos();
         for (NodeProcess node : targets()) {
             SimulatedRequest request = requestAt(node);
-            boolean isPlain = hasPlainClient.test(node);
+            boolean isPlain = hasPlainClient.test(node) && !policy.refusesWhenStale();
+            request.onRefused = () -> marking.add(node.machine());
             request.begin(
                     false,
                     () -> request.reply(isMarked -> {
@@ -215,7 +261,7 @@ final class FreshnessClients {
         long beganNanos = simulator.nanos();
         SimulatedRequest request = requestAt(node);
         openQuorumReadCount++;
-        request.begin(false, () -> {
+        request.begin(KeyUse.QUORUM_READ, null, () -> {
             ConsistentRequest read = node.cache().consistency().request("", key.getBytes(UTF_8), Acks.MAJORITY);
             request.whenConsistent(read, () -> {
                 Set<Integer> shown = numbersOf(key, read.confirmed());
@@ -282,7 +328,7 @@ final class FreshnessClients {
     SimulatedRequest requestAt(NodeProcess node) {
         SimulatedEventLoop loop = servers.computeIfAbsent(
                 node, first -> new SimulatedEventLoop(new SimulatedThread(simulator, node), node.machine().clock));
-        return new SimulatedRequest(node, loop);
+        return new SimulatedRequest(node, loop, policy);
     }
 
     /** A load balancer sends requests from a node's first readiness on, and not after SIGTERM. */

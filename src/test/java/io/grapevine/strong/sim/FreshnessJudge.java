@@ -36,7 +36,13 @@ final class FreshnessJudge {
         final Kind kind;
         final String node;
         final long beganNanos;
+        /** When its client got the reply, or gave up. The write must not begin after that. */
         long repliedNanos = Long.MAX_VALUE;
+
+        boolean isGivenUp;
+        /** Whether the node has said that it has not run. */
+        boolean isRefused;
+
         boolean isPromised;
         /** Whether a majority has acknowledged it, so that quorum reads have to show it even if it was marked. */
         boolean hasQuorum;
@@ -62,7 +68,8 @@ final class FreshnessJudge {
         public String toString() {
             String reply = repliedNanos == Long.MAX_VALUE ? "no reply" : Trace.seconds(repliedNanos);
             return kind + " " + number + " at " + node + " from " + Trace.seconds(beganNanos) + " to " + reply
-                    + (isPromised ? "" : ", not promised");
+                    + (isPromised ? "" : ", not promised") + (isGivenUp ? ", given up" : "")
+                    + (isRefused ? ", refused" : "");
         }
     }
 
@@ -133,7 +140,8 @@ final class FreshnessJudge {
             return !shown.contains(write.number);
         }
         return historyOf(key).stream()
-                .anyMatch(source -> !source.precedes(write)
+                .anyMatch(source -> !source.isRefused
+                        && !source.precedes(write)
                         && (shown.isEmpty() ? source.kind == Kind.DELETE : shown.contains(source.number)));
     }
 

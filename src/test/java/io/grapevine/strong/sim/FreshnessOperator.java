@@ -3,6 +3,7 @@ package io.grapevine.strong.sim;
 import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
+import io.grapevine.cache.admission.Policy;
 import io.grapevine.strong.sim.Deployment.Layout;
 import io.grapevine.strong.sim.Network.Cut;
 import io.grapevine.strong.sim.Network.Protocol;
@@ -40,6 +41,8 @@ final class FreshnessOperator {
         try (Deployment deployment = new Deployment(simulator, layout, size, simulator.chance(0.3))) {
             FreshnessOperator operator = new FreshnessOperator(deployment);
             operator.clients.removesInAllWays = true;
+            operator.clients.givesUp = true;
+            operator.clients.policy = simulator.chance(0.5) ? Policy.HTTP_REFUSE : Policy.HTTP_MARK;
             operator.clients.optionShare = simulator.pick(List.of(0.1, 0.3, 0.5));
             if (simulator.chance(0.3)) {
                 operator.clients.idle.add(simulator.pick(deployment.running()));

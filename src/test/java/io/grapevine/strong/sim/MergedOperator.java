@@ -396,7 +396,7 @@ final class MergedOperator {
     }
 
     private static boolean isStale(NodeProcess node) {
-        node.driver().staleness().isSettling(node.driver().nanos());
+        node.driver().staleness().onRequest(node.driver().nanos());
         return node.driver().staleness().at(node.driver().nanos()).isStale();
     }
 

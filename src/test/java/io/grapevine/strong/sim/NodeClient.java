@@ -11,7 +11,8 @@ import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.Precondition;
 import io.grapevine.cache.WriteOptions;
 import io.grapevine.cache.WriteResult;
-import io.grapevine.driver.StalenessView;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.Policy;
 import io.grapevine.node.Node;
 import io.grapevine.node.Readiness;
 import io.grapevine.node.RosterReport;
@@ -47,10 +48,9 @@ final class NodeClient {
 
     /** Whether the reply to a request lacks the stale mark. The request may wait a moment. */
     boolean isFresh() {
-        StalenessView view = node.driver().staleness();
-        if (view.isSettling(cache.nanos())) {
-            AtomicBoolean isSettled = new AtomicBoolean();
-            node.driver().whenSettled(() -> isSettled.set(true));
+        AtomicBoolean isSettled = new AtomicBoolean();
+        new Admission(node.driver(), Policy.HTTP_MARK, null).whenSettled(Runnable::run, () -> isSettled.set(true));
+        if (!isSettled.get()) {
             node.simulator().runUntil(isSettled::get, 5 * Simulator.SECOND);
         }
         return !staleness().isStale();
@@ -76,7 +76,8 @@ final class NodeClient {
     /** Waits for the reply to a write, and returns whether that lacks the stale mark. */
     boolean putUnmarked(String key, byte[] value) {
         SimulatedThread thread = new SimulatedThread(node.simulator(), node);
-        SimulatedRequest request = new SimulatedRequest(node, new SimulatedEventLoop(thread, node.machine().clock));
+        SimulatedRequest request =
+                new SimulatedRequest(node, new SimulatedEventLoop(thread, node.machine().clock), Policy.HTTP_MARK);
         List<Boolean> marks = new ArrayList<>();
         request.begin(true, () -> {
             cache.put(key.getBytes(UTF_8), value, WriteOptions.DEFAULT);

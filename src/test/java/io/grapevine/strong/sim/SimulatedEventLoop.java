@@ -1,7 +1,8 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.cache.ByteKeyCache;
-import io.grapevine.cache.eventloop.WriteScheduler;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.Policy;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
@@ -38,7 +39,7 @@ final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements
         }
     };
 
-    private @Nullable WriteScheduler scheduler;
+    private @Nullable Admission admission;
 
     SimulatedEventLoop(SimulatedThread thread, MachineClock clock) {
         this.thread = thread;
@@ -46,12 +47,12 @@ final class SimulatedEventLoop extends AbstractScheduledEventExecutor implements
         this.timers = new TimedLoop(thread, clock, this::runDueTimers);
     }
 
-    /** The scheduler that all requests of this loop share. */
-    WriteScheduler scheduler(ByteKeyCache cache) {
-        if (scheduler == null) {
-            scheduler = new WriteScheduler(cache);
+    /** The admission that all requests of this loop share. */
+    Admission admission(ByteKeyCache cache, Policy policy) {
+        if (admission == null) {
+            admission = cache.router().newAdmission(policy, cache.router().newScheduler());
         }
-        return scheduler;
+        return admission;
     }
 
     SimulatedThread thread() {

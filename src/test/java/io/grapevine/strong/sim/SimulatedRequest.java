@@ -5,17 +5,26 @@ import io.grapevine.cache.Acks;
 import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.ConsistentRequest;
 import io.grapevine.cache.WriteResult;
-import io.grapevine.cache.eventloop.WriteScheduler;
-import io.grapevine.cache.eventloop.WriteScheduler.Kind;
+import io.grapevine.cache.admission.Admission;
+import io.grapevine.cache.admission.Decision;
+import io.grapevine.cache.admission.KeyUse;
+import io.grapevine.cache.admission.PendingRequest;
+import io.grapevine.cache.admission.Policy;
+import io.grapevine.cache.admission.Work;
 import io.grapevine.cache.threads.RequestWait;
 import io.grapevine.driver.NodeDriver;
 import io.netty.util.concurrent.Promise;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One request on a simulated event loop. As in the HTTP server, its {@link RequestWait} decides about the reply. */
-final class SimulatedRequest {
+/**
+ * One request on a simulated event loop, with a connection of its own. As in the HTTP server, the {@link Admission}
+ * decides about its start, and its {@link RequestWait} about the reply.
+ */
+final class SimulatedRequest extends PendingRequest {
 
     /** The default of {@code Grapevine-Wait}. */
     private static final long TIMEOUT_NANOS = Simulator.SECOND;
@@ -24,46 +33,75 @@ final class SimulatedRequest {
     private final ByteKeyCache cache;
     private final SimulatedEventLoop loop;
     private final RequestWait wait;
+    private final Admission admission;
 
-    SimulatedRequest(NodeProcess node, SimulatedEventLoop loop) {
+    /** Runs in place of the handler if the client gets 503. */
+    Runnable onRefused = () -> {};
+
+    private Runnable handler = () -> {};
+    private @Nullable Work work;
+    private boolean hasClientClosed;
+
+    SimulatedRequest(NodeProcess node, SimulatedEventLoop loop, Policy policy) {
         this.driver = node.driver();
         this.cache = node.cache();
         this.loop = loop;
         this.wait = cache.router().gate().newWait();
+        this.admission = loop.admission(cache, policy);
     }
 
-    /** Runs the handler when the node has a lease, or expects none. A write may also have to wait for its turn. */
-    void begin(boolean isWrite, Runnable handler) {
-        admit(isWrite, () -> {
-            if (isWrite && !loop.scheduler(cache).isOpen()) {
-                takeTurn(Kind.SINGLE, 0, handler);
-            } else {
-                wait.run(handler);
-            }
-        });
+    /** Runs the handler of a plain read or a small write when that is admitted. */
+    void begin(boolean isWrite, Runnable admitted) {
+        begin(isWrite ? KeyUse.WRITE : KeyUse.READ, isWrite ? Work.ofEntry(0) : null, admitted);
     }
 
-    /** As {@link #begin}, for a batch of writes. */
-    void beginBatch(int bodyBytes, Runnable handler) {
-        admit(true, () -> takeTurn(Kind.BULK, bodyBytes, handler));
+    /** @param ofWrite null for a read */
+    void begin(KeyUse use, @Nullable Work ofWrite, Runnable admitted) {
+        declare(use, use.writes());
+        work = ofWrite;
+        handler = admitted;
+        loop.execute(this::resume);
     }
 
-    private void takeTurn(Kind kind, int bodyBytes, Runnable handler) {
-        loop.scheduler(cache).add(loop, new WriteScheduler.Flow(), kind, bodyBytes, () -> wait.run(handler));
+    /** The client sends a plain FIN. */
+    void giveUp() {
+        hasClientClosed = true;
     }
 
-    private void admit(boolean isWrite, Runnable step) {
-        Runnable admitted = () -> {
-            wait.begin(driver.staleness().at(driver.nanos()), isWrite);
-            step.run();
-        };
-        loop.execute(() -> {
-            if (driver.staleness().isSettling(driver.nanos())) {
-                driver.whenSettled(() -> loop.execute(admitted));
-            } else {
-                admitted.run();
-            }
-        });
+    @Override
+    protected void resume() {
+        Decision decision = admission.admit(this);
+        if (decision == Decision.RUN) {
+            wait.begin(staleness(), work != null);
+            wait.run(handler);
+        } else if (!decision.waits()) {
+            onRefused.run();
+        }
+    }
+
+    @Override
+    protected boolean hasClientClosed() {
+        return hasClientClosed;
+    }
+
+    @Override
+    protected boolean needsTurn() {
+        return work != null;
+    }
+
+    @Override
+    protected boolean isHeavy() {
+        return work().isHeavy();
+    }
+
+    @Override
+    protected Work work() {
+        return Objects.requireNonNull(work);
+    }
+
+    @Override
+    protected ScheduledExecutorService eventLoop() {
+        return loop;
     }
 
     /** Runs an operation when the session or the quorum allows it, and then the step that it returns. May time out. */
@@ -74,9 +112,18 @@ final class SimulatedRequest {
     private void poll(ConsistentRequest request, Supplier<Runnable> operation, long untilNanos) {
         Runnable next = wait.<@Nullable Runnable>call(() -> request.tryRun(operation));
         if (next == null && driver.nanos() - untilNanos < 0) {
-            loop.thread().executeAfter(request.pauseNanos(), () -> poll(request, operation, untilNanos));
+            onWaitBegun();
+            loop.thread().executeAfter(request.pauseNanos(), () -> {
+                if (work == null || admission.admitWithoutWait(this) == Decision.RUN) {
+                    poll(request, operation, untilNanos);
+                } else {
+                    request.end();
+                    onRefused.run();
+                }
+            });
             return;
         }
+        onWaitEnded();
         if (next != null) {
             if (cache.consistency().replacesLease(request)) {
                 wait.ignoreLease();
@@ -99,13 +146,13 @@ final class SimulatedRequest {
         }));
     }
 
-    /** @param client is told whether the reply is marked */
+    /** @param client is told whether the reply is marked, or replaced by an error for that reason */
     void reply(Consumer<Boolean> client) {
-        RequestWait.Verdict verdict = wait.verdict(false);
+        RequestWait.Verdict verdict = wait.verdict(admission.policy().refusesWhenStale());
         if (verdict == RequestWait.Verdict.WAIT) {
             wait.whenReady(loop, () -> reply(client));
         } else {
-            client.accept(verdict == RequestWait.Verdict.SEND_MARKED);
+            client.accept(verdict != RequestWait.Verdict.SEND);
         }
     }
 }

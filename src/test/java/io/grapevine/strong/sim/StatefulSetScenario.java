@@ -27,7 +27,7 @@ final class StatefulSetScenario {
         STRONG;
 
         boolean passes(NodeProcess node) {
-            node.driver().staleness().isSettling(node.driver().nanos());
+            node.driver().staleness().onRequest(node.driver().nanos());
             return this == STRONG
                     ? node.isReadyForStrongKeys()
                     : !node.driver().staleness().at(node.driver().nanos()).isStale();

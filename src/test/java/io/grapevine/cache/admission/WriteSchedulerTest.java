@@ -1,4 +1,4 @@
-package io.grapevine.cache.eventloop;
+package io.grapevine.cache.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,8 +6,7 @@ import io.grapevine.cache.ByteKeyCache;
 import io.grapevine.cache.Cache;
 import io.grapevine.cache.CacheSettings;
 import io.grapevine.cache.WriteOptions;
-import io.grapevine.cache.eventloop.WriteScheduler.Flow;
-import io.grapevine.cache.eventloop.WriteScheduler.Kind;
+import io.grapevine.cache.admission.WriteScheduler.Flow;
 import io.grapevine.driver.NodeDriver;
 import io.grapevine.driver.WritePressure;
 import io.grapevine.testkit.SilentPeer;
@@ -18,6 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The order and the pace of waiting writes, on a node whose only peer acknowledges nothing. */
 final class WriteSchedulerTest {
@@ -28,7 +29,7 @@ final class WriteSchedulerTest {
     private final AtomicLong nanos = new AtomicLong(5_000 * MILLI);
     private final NodeDriver driver = SilentPeer.startNode(nanos);
     private final Cache cache = new Cache(driver, new CacheSettings(1_000, 1_000, WriteOptions.FOREVER, true));
-    private final WriteScheduler scheduler = new WriteScheduler(ByteKeyCache.of(cache));
+    private final WriteScheduler scheduler = new WriteScheduler(driver, true);
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final List<String> ran = new ArrayList<>();
 
@@ -42,13 +43,20 @@ final class WriteSchedulerTest {
     }
 
     private WriteScheduler.Ticket add(Flow flow, int bytes, Runnable write) {
-        return scheduler.add(channel.eventLoop(), flow, bytes < BATCH_BYTES ? Kind.SINGLE : Kind.BULK, bytes, write);
+        return scheduler.add(channel.eventLoop(), flow, new Work(bytes == BATCH_BYTES ? 100 : 1, bytes, 0), write);
     }
 
     private void pass(long passedNanos) {
         nanos.addAndGet(passedNanos);
         channel.advanceTimeBy(passedNanos, TimeUnit.NANOSECONDS);
         channel.runScheduledPendingTasks();
+    }
+
+    /** Lets the loop iterate until it has run so many writes. */
+    private void runUntil(int count) {
+        for (int i = 0; i < count && ran.size() < count; i++) {
+            pass(1);
+        }
     }
 
     private void writeAndWait(int count) {
@@ -96,24 +104,52 @@ final class WriteSchedulerTest {
         assertThat(ran).hasSize(6);
     }
 
-    @Test
-    void aSingleWriteOvertakesBatches() {
-        add(new Flow(), BATCH_BYTES, () -> add(new Flow(), 100, "single"));
+    @ParameterizedTest
+    @CsvSource({"100, 0", "100, 250", "100, 450", "20000, 0", "20000, 250"})
+    void aSingleWriteOvertakesBatchesInProportionToItsWork(int bytes, int earlierCount) {
         for (int i = 0; i < 500; i++) {
             add(new Flow(), BATCH_BYTES, "batch");
         }
-        pass(0);
-        assertThat(ran).hasSize(501).startsWith("single");
+        runUntil(earlierCount);
+        int before = ran.size();
+        add(new Flow(), bytes, "single");
+        runUntil(501);
+
+        assertThat(ran).hasSize(501);
+        assertThat(ran.indexOf("single")).isEqualTo(before);
     }
 
     @Test
-    void singleWritesAndBatchesShareTheBytes() {
-        for (int i = 0; i < 500; i++) {
-            add(new Flow(), 1_150, "single");
-            add(new Flow(), BATCH_BYTES, "batch");
+    void connectionsGetEqualSharesOfWork() {
+        Flow singles = new Flow();
+        Flow batches = new Flow();
+        for (int i = 0; i < 1_100; i++) {
+            add(singles, 120, "single");
+            add(batches, BATCH_BYTES, "batch");
         }
-        pass(0);
-        assertThat(ran.subList(0, 110)).filteredOn("batch"::equals).hasSize(10);
+        runUntil(1_015);
+
+        assertThat(ran.subList(0, 1_015)).filteredOn("batch"::equals).hasSize(10);
+    }
+
+    @Test
+    void aBatchRunsAlthoughNewConnectionsKeepSendingSmallWrites() {
+        add(new Flow(), BATCH_BYTES, "batch");
+        for (int i = 0; i < 10; i++) {
+            addEndlessly();
+        }
+        runUntil(2_000);
+
+        assertThat(ran).contains("batch");
+    }
+
+    private void addEndlessly() {
+        add(new Flow(), 100, () -> {
+            ran.add("single");
+            if (ran.size() < 2_000) {
+                addEndlessly();
+            }
+        });
     }
 
     @Test
@@ -145,7 +181,7 @@ final class WriteSchedulerTest {
         add(new Flow(), 100, () -> {
             throw new IllegalStateException("the write has failed");
         });
-        scheduler.cancel(add(new Flow(), 100, "cancelled"));
+        add(new Flow(), 100, "cancelled").cancel();
         add(new Flow(), 100, "last");
         pass(0);
         pass(0);

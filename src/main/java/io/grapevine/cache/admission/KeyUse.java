@@ -1,0 +1,41 @@
+package io.grapevine.cache.admission;
+
+/** What a request does with this node's copy of the merged keys. Later constants need more of a stale node. */
+public enum KeyUse {
+    /** It names no merged key. The leader answers for strong keys. */
+    NONE,
+    /** It reads, and a majority confirms the answer. */
+    QUORUM_READ,
+    READ,
+    /** Its answer says that a key is missing. Every scan does. */
+    READ_MISSING,
+    /** It writes whatever the key holds. */
+    WRITE,
+    /** Its effect depends on a value, and merges with the writes that this node has missed. */
+    CHANGE,
+    /** Its effect or its answer rests on a missing key. */
+    CHANGE_MISSING,
+    /** It stores a whole value that it derives from the present one, which can undo a write that is on its way. */
+    REWRITE,
+    /** It creates a key because that is missing, which conflicts with a put that is on its way. */
+    CREATE,
+    /** It checks a condition, and destroys what it replaces: the files of a blob cannot come back. */
+    IRREVERSIBLE;
+
+    /** The use of a request that does both. */
+    public KeyUse and(KeyUse other) {
+        return isAtLeast(other) ? this : other;
+    }
+
+    boolean isAtLeast(KeyUse other) {
+        return compareTo(other) >= 0;
+    }
+
+    public boolean writes() {
+        return isAtLeast(WRITE);
+    }
+
+    boolean restsOnMissingKey() {
+        return this == READ_MISSING || this == CHANGE_MISSING || this == CREATE;
+    }
+}

@@ -1,0 +1,56 @@
+package io.grapevine.mutants;
+
+import java.util.List;
+
+/** Each of these leaves out one rule of the table in {@code Admission}. The names begin with the rule's number. */
+final class AdmissionMutants {
+    private static final String FILE = "cache/admission/Admission.java";
+    private static final String TABLE = "theStatusDecidesAsTheTableSays";
+
+    private AdmissionMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                rule("1: a write runs past its deadline", "aWritePastItsDeadlineIsRefused")
+                        .edit(FILE, "request.checkDeadline();", ""),
+                rule("2: an abandoned write runs", "aWaitingWriteIsDroppedIfItsClientGivesUpButNotAfterAHalfClose")
+                        .edit(FILE, "request.client.hasClientGivenUp()", "false"),
+                Mutant.ofTest(
+                                "admission 2: an abandoned write undoes a logout",
+                                "strong.sim.BulkLoadScenario",
+                                "aPutThatItsClientHasGivenUpDoesNotUndoALogout")
+                        .edit(FILE, "request.client.hasClientGivenUp()", "false"),
+                rule(
+                                "2: a half close counts as a close",
+                                "aWaitingWriteIsDroppedIfItsClientGivesUpButNotAfterAHalfClose")
+                        .edit(
+                                "cache/admission/ClientWatch.java",
+                                "state = State.HALF_CLOSED;",
+                                "state = State.WATCHED;"),
+                rule("3: nobody waits for a lease", TABLE).edit(FILE, "wantsLease && mayAwaitLease", "false"),
+                rule("4: a quorum read is refused", TABLE).edit(FILE, " || use == KeyUse.QUORUM_READ", ""),
+                rule("5: a loading node serves Redis", TABLE)
+                        .edit(FILE, "} else if (isLoadingAll(status)) {", "} else if (false) {"),
+                rule("6: a stale node never refuses", TABLE).edit(FILE, "policy.refusesWhenStale()", "false"),
+                rule("7: a stale node replaces blobs", TABLE).edit(FILE, "use == KeyUse.IRREVERSIBLE", "false"),
+                rule("8: a loading node calls keys missing", TABLE).edit(FILE, "use.restsOnMissingKey()", "false"),
+                rule("9: nobody waits for a catch-up", TABLE)
+                        .edit(FILE, "return Decision.AWAIT_CATCH_UP;", "return Decision.RUN;"),
+                rule("10: a node that is far behind creates keys", TABLE)
+                        .edit(FILE, "return use == KeyUse.CREATE || isStopping", "return isStopping"),
+                rule("10: a stopping node rewrites old values", TABLE)
+                        .edit(FILE, "return use == KeyUse.CREATE || isStopping", "return use == KeyUse.CREATE"),
+                rule("11: a pause is ignored", "afterAPauseAWriteLooksForAFinBehindIt")
+                        .edit(FILE, "status.recentPauseAt(nanos)", "Deadlines.NEVER"),
+                rule("11: an unread socket is ignored", "aWriteWhoseBodyHasWaitedUnreadLooksForAFinBehindIt")
+                        .edit("cache/admission/ClientWatch.java", "isPollDue = state == State.WATCHED;", ""),
+                rule("12: no write waits for the peers", "aCancelledWriteIsNotResumed")
+                        .edit(FILE, "!isOpen() || request.isHeavy()", "request.isHeavy()"),
+                rule("12: a heavy write takes no turn", "aHeavyWriteTakesATurnAlthoughThePeersKeepUp")
+                        .edit(FILE, "!isOpen() || request.isHeavy()", "!isOpen()"));
+    }
+
+    private static Mutant rule(String name, String method) {
+        return Mutant.ofTest("admission " + name, "cache.admission.AdmissionTest", method);
+    }
+}

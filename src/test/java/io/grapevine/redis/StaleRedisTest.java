@@ -1,0 +1,92 @@
+package io.grapevine.redis;
+
+import static io.grapevine.testkit.Patience.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.grapevine.config.ConfigReader;
+import io.grapevine.config.NodeConfig;
+import io.grapevine.config.WhenStale;
+import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.DistantNodes;
+import io.grapevine.testkit.Ports;
+import io.grapevine.testkit.Slow;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** What Redis clients see of a node with {@code redis.whenStale: refuse} that is cut off. */
+@Slow
+final class StaleRedisTest {
+    @Test
+    void noLogoutAtACutOffNodeIsAcknowledgedAndItsClientsAreSentAway() throws IOException {
+        List<Integer> ports = Ports.free(6);
+        List<Integer> advertised = ports.subList(3, 6);
+        try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
+                Cluster cluster = Cluster.empty(3)) {
+            for (int index : List.of(0, 1, 2)) {
+                cluster.start(config -> {
+                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
+                    config.withRedis().redis().put("whenStale", "refuse").put("sentinelPort", 0);
+                    return config.gossipPort(ports.get(index)).seeds(advertised);
+                });
+            }
+            cluster.awaitReady();
+            int port = cluster.node(0).redis().port();
+            int sentinelPort = cluster.node(0).sentinel().port();
+            String local = "SENTINEL get-master-addr-by-name local";
+            soon().until(() -> run(port, "SET session ada").equals("+OK"));
+            soon().until(() -> run(sentinelPort, local).contains("\"" + port + "\""));
+            assertThat(cluster.client(0).json("/v1/doctor").toString()).contains("refuses-on-one-port");
+
+            try (RespClient subscriber = new RespClient(port)) {
+                subscriber.run("SUBSCRIBE news");
+                network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
+
+                // On a busy machine, the node may be stale before the command arrives.
+                String reply = run(port, "DEL session");
+                assertThat(reply).startsWith(cluster.node(0).cache().get("session") == null ? "closed" : "-NOREPLICAS");
+
+                try (RespClient refused = new RespClient(port)) {
+                    soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
+                    assertThat(refused.run("SET other 1")).isEqualTo("-NOREPLICAS Not enough good replicas to write.");
+                    assertThat(refused.isClosed()).isTrue();
+                }
+                soon().until(() -> !run(sentinelPort, local).contains("\"" + port + "\""));
+                assertThat(subscriber.run("PING")).contains("pong");
+            }
+            assertThat(cluster.node(0).cache().get("other")).isNull();
+
+            network.heal();
+            soon().until(() -> run(port, "SET other 1").equals("+OK"));
+            soon().until(() -> run(sentinelPort, local).contains("\"" + port + "\""));
+        }
+    }
+
+    @Test
+    void aWrongSettingNamesTheAllowedOnes() {
+        assertThatThrownBy(() ->
+                        NodeConfig.builder("a").set("redis.whenStale", "fail").build())
+                .hasMessageContainingAll("redis.whenStale", "fail", "allowed: mark or refuse");
+    }
+
+    @Test
+    void aVariableSetsTheDefault() throws Exception {
+        ConfigReader reader = new ConfigReader(Map.of("GRAPEVINE_REDIS_WHEN_STALE", "refuse"), 1L << 30);
+
+        assertThat(reader.parse("test", "{\"name\":\"a\"}").redis().whenStale()).isEqualTo(WhenStale.REFUSE);
+        assertThat(reader.parse("test", "{\"name\":\"a\",\"redis\":{\"whenStale\":\"mark\"}}")
+                        .redis()
+                        .whenStale())
+                .isEqualTo(WhenStale.MARK);
+    }
+
+    private static String run(int port, String command) {
+        try (RespClient client = new RespClient(port)) {
+            return client.run(command);
+        } catch (IOException e) {
+            return "closed";
+        }
+    }
+}
