@@ -12,6 +12,7 @@ import io.grapevine.config.Secret;
 import io.grapevine.config.SourceConfig;
 import io.grapevine.config.StrongConfig;
 import io.grapevine.config.TlsConfig;
+import io.grapevine.config.WhenSlow;
 import io.grapevine.net.tls.ClientDescriptors;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,6 +115,15 @@ public final class StartupWarnings {
             return Optional.empty();
         }
         return Optional.of("redis.host is " + redis.host() + ", so the sentinels of other machines cannot send clients to this node; set it to an address that clients reach");
+    }
+
+    /** Returns a warning if the config asks for standby, but the node never goes on it. */
+    public static Optional<String> standbyOff(NodeConfig config) {
+        if (config.gossip().whenSlow() != WhenSlow.STANDBY || !config.redis().servesStaleAnswers()) {
+            return Optional.empty();
+        }
+        return Optional.of("gossip.whenSlow is standby, but this node stays in service when it is slow, because its"
+                + " Redis clients would get stale answers: set redis.whenStale to refuse, or gossip.whenSlow to stay");
     }
 
     /** Returns a warning for each text whose spaces or line breaks at the ends count, and may be there by mistake. */

@@ -7,6 +7,8 @@ import io.grapevine.config.NodeConfig;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StartupWarningsTest {
 
@@ -22,6 +24,18 @@ final class StartupWarningsTest {
     void saysNothingOnLoopback() throws Exception {
         assertThat(StartupWarnings.exposure(config("127.0.0.1", "::1", "null"))).isEmpty();
         assertThat(StartupWarnings.exposure(config("localhost", "127.1.2.3", "null"))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "standby, 6379, mark, true", "standby, 6379, refuse, false", "standby, null, mark, false", "stay, 6379, mark, false"
+    })
+    void saysWhenARedisPortTurnsStandbyOff(String whenSlow, String port, String whenStale, boolean warns)
+            throws Exception {
+        NodeConfig config = new ConfigReader(Map.of(), 1L << 30).parse("n.json", """
+                {"name": "a", "gossip": {"whenSlow": "%s"}, "redis": {"port": %s, "whenStale": "%s"}}
+                """.formatted(whenSlow, port, whenStale));
+        assertThat(StartupWarnings.standbyOff(config).isPresent()).isEqualTo(warns);
     }
 
     @Test

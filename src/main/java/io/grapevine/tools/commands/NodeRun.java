@@ -135,6 +135,7 @@ final class NodeRun {
                 LOG.atInfo().addKeyValue(LogContext.EVENT, "memory").log("{}", MemoryShares.describe(config));
                 StartupWarnings.exposure(config).forEach(line -> warn("exposed", line));
                 StartupWarnings.hiddenSentinel(config).ifPresent(line -> warn("sentinel-hidden", line));
+                StartupWarnings.standbyOff(config).ifPresent(line -> warn("standby-off", line));
                 StartupWarnings.spaces(config).forEach(line -> warn("spaces-kept", line));
             });
         }
