@@ -72,7 +72,7 @@ final class AckWindowTest {
                 window.add(now, reply, 0);
             }
             assertThat(count).isLessThanOrEqualTo(128);
-            now = new Now(now.nanos() + count * 5 * MILLI, 0);
+            now = new Now(now.nanos() + count * 5L * MILLI, 0);
             reply.isAcknowledged = true;
         }
     }
