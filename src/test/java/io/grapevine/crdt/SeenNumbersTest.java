@@ -60,11 +60,11 @@ final class SeenNumbersTest {
     @Test
     void aGapCostsLittleHoweverManyThereAre() {
         SeenNumbers numbers = new SeenNumbers(HASH);
-        int gaps = 1 << 18;
+        int gaps = 1 << 19;
         numbers.add(1, 2L * gaps);
         long before = CpuTime.now();
         for (int i = 0; i < gaps; i++) {
-            numbers.remove(2L * (Integer.reverse(i) >>> Integer.SIZE - 18) + 1);
+            numbers.remove(2L * (Integer.reverse(i) >>> Integer.SIZE - 19) + 1);
             if (i % 1_024 == 1_023) {
                 assertThat(CpuTime.now() - before).isLessThan(3_000_000_000L);
             }

@@ -51,7 +51,7 @@ final class RepairMutants {
                 Mutant.of("an exchange does not transfer removals", Nets.ROUGH, "not equal", "replicas", "diverged")
                         .edit(COMPARISON, "        deadThere.addAll(origin, theirDead.minus(dead));\n", ""),
                 Mutant.of("ranges with different entries for one dot count as equal", Nets.FORGED, "diverged", "not equal")
-                        .edit(COMPARISON, "            touches.begin(peer.address(), number, origin, there.first());\n", ""),
+                        .edit(COMPARISON, "doubtful.addAll(live.intersect(there.live()));", ""),
                 Mutant.of("a touch is applied to another entry with the same dot", Nets.FORGED, "diverged", "not equal")
                         .edit("replication/receive/DeltaReceiver.java", "entry.contentTag() != touch.contentTag()", "entry.contentTag() != entry.contentTag()"),
                 Mutant.of("origins that only the peer has are not compared", Nets.RESTARTS, "not equal", "replicas", "diverged").from(4)

@@ -53,7 +53,13 @@ final class RenewalLaws {
         Member away;
 
         History(long seed) {
+            this(seed, false);
+        }
+
+        /** @param isMixed whether one node runs the previous release, so that expired entries lapse at once */
+        History(long seed, boolean isMixed) {
             cluster = new SimulatedCluster(seed);
+            cluster.isPrevious = name -> isMixed && name.equals("n2");
             random = new SplittableRandom(seed);
             cluster.start(5);
             cluster.await("all ready", 30 * SECOND, cluster::allReady);
@@ -169,12 +175,14 @@ final class RenewalLaws {
     /** The entries expire before any member is declared dead. */
     @Test
     void aSilentMemberDelaysTheEndOfExpiredEntries() {
-        History history = new History(1);
-        history.cluster.run(TTL - SECOND);
-        history.cutAfter(1);
-        history.renewFor(10);
-        history.heal();
-        history.assertShown(history.renewed, "after a cut just before the deadline");
+        for (boolean isMixed : List.of(false, true)) {
+            History history = new History(1, isMixed);
+            history.cluster.run(TTL - SECOND);
+            history.cutAfter(1);
+            history.renewFor(10);
+            history.heal();
+            history.assertShown(history.renewed, "after a cut just before the deadline, mixed: " + isMixed);
+        }
     }
 
     @Test

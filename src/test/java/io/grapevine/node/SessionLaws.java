@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that no node shows a session anything older than it has written or seen, in {@code -Dgrapevine.sessions.seeds} clusters. */
 final class SessionLaws {
 
-    private static final int SEEDS = Integer.getInteger("grapevine.sessions.seeds", 6);
+    private static final int SEEDS = Integer.getInteger("grapevine.sessions.seeds", 7);
     private static final long[] FAILED_ONCE = {11, 27, 41, 57, 58, 109, 218, 296};
     private static final int KEYS = 4;
     private static final long PATIENCE = SECOND;
