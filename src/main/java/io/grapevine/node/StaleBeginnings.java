@@ -43,7 +43,8 @@ final class StaleBeginnings {
         this.writes = parts.replication.writes();
         this.endedValues = parts.endedValues;
         this.staleness = staleness;
-        newer = new Reading(BEFORE_ALL_WRITES, now.nanos(), 0);
+        // The first reading is due as soon as the node is fresh.
+        newer = new Reading(BEFORE_ALL_WRITES, now.nanos() - WriteTimeline.BACKDATE_MARGIN_NANOS, 0);
         older = newer;
         complete = newer;
     }

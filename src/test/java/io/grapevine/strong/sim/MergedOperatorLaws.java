@@ -76,7 +76,8 @@ final class MergedOperatorLaws {
         "31100111, a conditional put ranked above a removal whose record had arrived before the end of its value",
         "70000212, a conditional put over a set that had outlived a removal was cancelled by it",
         "71000198, a session waited for an expired write of which the restarted nodes had no trace",
-        "72000581, a removed field came back in a copy that had only lost another field"
+        "72000581, a removed field came back in a copy that had only lost another field",
+        "76000474, a node that was cut off 5 s after its start backdated a set to before a put from before that start"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
