@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What clients see of TTLs and sessions when nodes with disks are stopped or cut off, and return. */
 final class MergedRestartScenario {
 
-    private static final int KEY_COUNT = 2_400;
+    private static final int KEY_COUNT = 2_412;
     private static final long HOUR = 3_600 * SECOND;
 
     @Test
@@ -242,6 +242,8 @@ final class MergedRestartScenario {
                 key(run, 2, i + 2).touch(SECOND);
                 key(run, 2, i + 3).put(i, 0, HOUR);
             }
+            // This write shares a leaf of the digest tree with the last touched entries, and hides their difference.
+            key(run, 1, KEY_COUNT).put(0, 0, HOUR);
             run.simulator.run(10 * SECOND);
             comeBack.accept(run);
             for (int millis = 0; !node(run, 3).isReady(); millis++) {
