@@ -39,7 +39,7 @@ public final class RosterSaver {
     /** Gives the node the roster of its previous run. To be called before the snapshots are loaded. Blocks. */
     public void start(Snapshots snapshots) {
         Roster loaded = load();
-        if (store.hasDamagedFile()) {
+        if (store.hasLostRoster()) {
             driver.run((node, now) -> node.onRosterLost());
         }
         snapshots.beforePublish(store::announce);

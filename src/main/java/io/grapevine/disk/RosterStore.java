@@ -108,7 +108,7 @@ final class RosterStore {
     }
 
     /** Whether this run or an earlier one has found a damaged file, and no operator has deleted it. */
-    boolean hasDamagedFile() {
+    boolean hasLostRoster() {
         return Files.exists(snapshots.withSuffix(RosterFile.SUFFIX + DAMAGED));
     }
 

@@ -1,6 +1,7 @@
 package io.grapevine.strong.sim;
 
 import io.grapevine.base.Address;
+import io.grapevine.disk.BlockingRoster;
 import io.grapevine.membership.AddressBook;
 import io.grapevine.roster.Roster;
 import java.util.List;
@@ -35,6 +36,8 @@ final class Machine {
     boolean hasFoundDamage;
     /** The content of its roster file. */
     @Nullable Roster roster;
+    /** Its roster file, once its volume has been full. Until then, {@link #roster} stands in, which is faster. */
+    @Nullable BlockingRoster rosterFile;
     /** The content of its address file. */
     @Nullable AddressBook addressBook;
     final SimulatedDisk disk;

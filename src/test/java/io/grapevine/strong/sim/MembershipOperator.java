@@ -49,11 +49,38 @@ final class MembershipOperator {
 
     /** @throws Violation if a guarantee is broken */
     static void run(Simulator simulator) {
+        run(simulator, simulator.seed % 5 < 2);
+    }
+
+    /** @param hasStrongKeys whether the servers have strong keys too, and the episodes are {@link RecoveryEpisodes} */
+    static void run(Simulator simulator, boolean hasStrongKeys) {
         Layout layout = simulator.chance(0.5) ? Layout.HOSTS : Layout.PODS;
         int size = simulator.pick(List.of(3, 3, 3, 4, 4, 5));
         try (Deployment deployment = new Deployment(simulator, layout, size, simulator.chance(0.6))) {
-            new MembershipOperator(deployment).operate();
+            MembershipOperator operator = new MembershipOperator(deployment);
+            if (hasStrongKeys) {
+                operator.operateRecoveries();
+            } else {
+                operator.operate();
+            }
         }
+    }
+
+    private void operateRecoveries() {
+        servers.forEach(server -> server.prefixes = List.of(Workload.STRONG_PREFIX));
+        run.start(servers);
+        recover();
+        run.demand("no voters", MembershipRun.RECOVERY_NANOS, deployment.cluster::hasAllVoters);
+        RecoveryEpisodes recoveries = new RecoveryEpisodes(run, servers);
+        do {
+            awaitStable();
+            switch (servers.get(0).hasDisk ? simulator.random.nextInt(8) : 2) {
+                case 0 -> recoveries.restartAfterRecovery();
+                case 1 -> recoveries.startAloneAfterAFullVolume();
+                default -> recoveries.recoverAmidFaults();
+            }
+            recover();
+        } while (simulator.chance(0.25));
     }
 
     private void operate() {

@@ -5,6 +5,8 @@ import static io.grapevine.strong.sim.Simulator.MILLI;
 import static io.grapevine.strong.sim.Simulator.SECOND;
 
 import io.grapevine.cache.Acks;
+import io.grapevine.disk.BlockingRoster;
+import io.grapevine.tools.sim.SimulatedNodes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -98,6 +100,17 @@ final class MembershipRun {
         machine.disk.wipe();
         deployment.cluster.deleteFilesOf(machine);
         judge.onEmptied(machine);
+    }
+
+    /** A full volume takes neither a roster nor a snapshot. */
+    void setVolumeFull(Machine machine, boolean isFull) {
+        deployment.note((isFull ? "fills" : "enlarges") + " the volume of " + machine);
+        if (machine.rosterFile == null) {
+            machine.rosterFile =
+                    new BlockingRoster(SimulatedNodes.CLUSTER, machine.name, deployment.cluster.directory());
+            machine.rosterFile.save(Objects.requireNonNull(machine.roster));
+        }
+        machine.rosterFile.setFull(isFull);
     }
 
     void forgetByForce(List<Machine> gone) {

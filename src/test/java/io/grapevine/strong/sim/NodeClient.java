@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -124,6 +125,10 @@ final class NodeClient {
     /** This node's part of {@code forget --force}. */
     void forgetByForce(String name) {
         node.driver().run((core, now) -> core.forgetMember(now, name));
+    }
+
+    Set<String> livingNames() {
+        return node.driver().call((core, now) -> RosterReport.of(core).living());
     }
 
     /** The names that {@code grapevine recover} would give up. */

@@ -10,6 +10,7 @@ import io.grapevine.cache.admin.Cluster;
 import io.grapevine.cache.strong.StrongKeys;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.disk.BlockingChanges;
+import io.grapevine.disk.BlockingRoster;
 import io.grapevine.disk.BlockingSnapshots;
 import io.grapevine.disk.strong.AbandonedStates;
 import io.grapevine.driver.NodeClock;
@@ -135,8 +136,13 @@ final class NodeProcess {
         simulator.trace.event(name, () -> "starts with the prefixes " + machine.prefixes + (machine.hasDisk ? " and its disk" : ""));
         mainThread.execute(() -> {
             if (machine.hasDisk) {
+                BlockingRoster file = machine.rosterFile;
+                Roster roster = file == null ? machine.roster : file.load();
                 driver.run((node, now) -> {
-                    node.restoreRoster(now, machine.roster, this::saveRoster);
+                    if (file != null && file.hasLostRoster()) {
+                        node.onRosterLost();
+                    }
+                    node.restoreRoster(now, roster, this::saveRoster);
                     node.restoreAddressBook(machine.addressBook, this::saveAddressBook);
                 });
                 load();
@@ -186,7 +192,9 @@ final class NodeProcess {
     private void saveRoster(Roster roster) {
         mainThread.executeAfter(simulator.duration(MILLI / 2, 50 * MILLI), () -> {
             machine.roster = roster;
-            driver.run(Node::onRosterSaved);
+            if (machine.rosterFile == null || machine.rosterFile.save(roster)) {
+                driver.run(Node::onRosterSaved);
+            }
         });
     }
 
@@ -288,12 +296,19 @@ final class NodeProcess {
         return simulator.nanos() < commandEndNanos;
     }
 
-    /** Writes a snapshot if the machine has a disk. */
+    /** Writes a snapshot if the machine has a disk with room for it. */
     void writeSnapshot() {
+        BlockingRoster rosterFile = machine.rosterFile;
+        if (rosterFile != null && rosterFile.isFull()) {
+            return;
+        }
         if (changes != null) {
             changes.writeSnapshot();
         } else if (machine.hasDisk) {
             snapshots().write();
+        }
+        if (rosterFile != null) {
+            rosterFile.onSnapshot();
         }
     }
 

@@ -145,6 +145,7 @@ final class SimulatedCluster implements AutoCloseable {
     /** Deletes the snapshots of one node, and the other files that it keeps beside them. */
     void deleteFilesOf(Machine machine) {
         machine.roster = null;
+        machine.rosterFile = null;
         machine.addressBook = null;
         try (Stream<Path> files = Files.list(directory())) {
             for (Path file : files.filter(one -> one.getFileName().toString().startsWith(machine.name + ".")).toList()) {

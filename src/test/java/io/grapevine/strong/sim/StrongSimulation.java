@@ -45,7 +45,7 @@ public final class StrongSimulation {
 
     /** As {@link #violation}, for the {@link MembershipOperator}. */
     public static @Nullable String violationOfMembership(long seed) {
-        return run(seed, MembershipOperator::run).violation;
+        return run(seed, simulator -> MembershipOperator.run(simulator, false)).violation;
     }
 
     static Result run(long seed) {
