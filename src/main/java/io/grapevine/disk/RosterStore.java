@@ -3,11 +3,14 @@ package io.grapevine.disk;
 import io.grapevine.base.Reason;
 import io.grapevine.node.NodeEvent;
 import io.grapevine.node.NodeEvent.Level;
+import io.grapevine.roster.Roster;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class RosterStore {
 
     private static final String DAMAGED = ".damaged";
+    private static final String OUTDATED = ".outdated";
     private static final String FROM_PEERS = "; the node takes the roster from its peers";
 
     private final SnapshotSettings settings;
@@ -54,7 +58,7 @@ final class RosterStore {
                         Level.INFO,
                         "roster-outdated",
                         file + " does not belong to the snapshots beside it, as after a" + " downgrade or a restore"
-                                + keepAs(".outdated") + FROM_PEERS);
+                                + keepAs(OUTDATED) + FROM_PEERS);
             }
         } catch (NoSuchFileException e) {
             // The first start with a roster.
@@ -97,7 +101,7 @@ final class RosterStore {
             }
             new RosterFile(settings.cluster(), settings.name(), listed, latest).write(file);
         } catch (IOException e) {
-            return onFailure(e);
+            return onFailure(e, latest);
         }
         syncDirectory();
         if (isFailing) {
@@ -107,17 +111,48 @@ final class RosterStore {
         return true;
     }
 
-    /** Whether this run or an earlier one has found a damaged file, and no operator has deleted it. */
+    /**
+     * Whether this run or an earlier one has renamed a file that may have had other seats, and no operator has deleted
+     * it. Those seats may still run, so the node must not found a cluster alone.
+     */
     boolean hasLostRoster() {
-        return Files.exists(snapshots.withSuffix(RosterFile.SUFFIX + DAMAGED));
+        return Files.exists(renamed(DAMAGED)) || Files.exists(renamed(OUTDATED)) && !wasAlone();
+    }
+
+    private boolean wasAlone() {
+        try {
+            return isAlone(RosterFile.read(renamed(OUTDATED)).roster);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private boolean isAlone(byte[] roster) {
+        try {
+            return !Roster.decode(roster).hasSeatBeside(settings.name());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** The node has got peers since it has renamed its file. Emptying that takes no room. */
+    private boolean forgetThatItWasAlone() {
+        try {
+            FileChannel.open(renamed(OUTDATED), StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)
+                    .close();
+        } catch (IOException e) {
+            // The result shows it.
+        }
+        return !wasAlone();
     }
 
     boolean isFailing() {
         return isFailing;
     }
 
-    private boolean onFailure(IOException cause) {
-        boolean isGone = Files.notExists(file) || rename(".outdated");
+    private boolean onFailure(IOException cause, byte[] roster) {
+        boolean isGone = (Files.notExists(file) || rename(OUTDATED))
+                && (isAlone(roster) || !wasAlone() || forgetThatItWasAlone());
         if (!isFailing) {
             isFailing = true;
             report(
@@ -138,12 +173,16 @@ final class RosterStore {
 
     private boolean rename(String suffix) {
         try {
-            Files.move(file, snapshots.withSuffix(RosterFile.SUFFIX + suffix), StandardCopyOption.ATOMIC_MOVE);
+            Files.move(file, renamed(suffix), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             return false;
         }
         syncDirectory();
         return true;
+    }
+
+    private Path renamed(String suffix) {
+        return snapshots.withSuffix(RosterFile.SUFFIX + suffix);
     }
 
     /** Snapshots report a file system that cannot sync directories. */

@@ -112,7 +112,8 @@ public record RosterReport(
                     + Reformation.AFTER_NANOS / 1_000_000_000 + " s. No command is needed.";
         }
         return waiting
-                + ". Start what is down, or repair the network. If the majority is lost for good, keep this node running"
+                + ". Ask them first, with 'grapevine cluster' on each: if they still serve, repair the network, and do"
+                + " not recover. Start what is down. Only if the majority is lost for good, keep this node running"
                 + " and run 'grapevine recover' on it (in a pod, with kubectl exec).";
     }
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A node that finds nobody may be the first of its cluster, or one that was restarted while the network is down. The second must not be ready: a rolling
  * restart would go on to the next node, until nobody holds the entries. So the nodes that have found each other have to be more than those that are missing,
  * or as many as the config expects. A silent seed on this machine is missing too, unless a {@linkplain SeedProbes probe} finds that nothing runs there.
+ *
+ * <p>A node that has saved a roster knows its cluster better than the seeds do, which may name nodes that are lost for
+ * good. If that roster gives it a majority, it needs no seeds.
  */
 final class StartQuorum {
 
@@ -114,14 +117,18 @@ final class StartQuorum {
         silent.addAll(stalled);
         int missingCount = silent.size() + unresolved;
         int here = peers.size() + 1;
-        if (membership.seedsAreKnown() && here >= (expected > 0 ? expected : missingCount + 1)) {
+        boolean hasMajority = roster.isRestored() && roster.reachesMajority();
+        if (hasMajority || membership.seedsAreKnown() && here >= (expected > 0 ? expected : missingCount + 1)) {
             if (missed) {
                 missed = false;
                 enoughNanos = now.nanos();
             }
             boolean isAnyMissing = missingCount > 0 || expectsPeers && peers.isEmpty();
-            if (isAnyMissing && now.nanos() - enoughNanos < joinTimeoutNanos) {
-                awaitsPeers = missingCount == 0;
+            // A seed that is no member gets only the time to answer.
+            boolean hasAllMembers = hasMajority && roster.members().size() <= here;
+            long waitNanos = hasAllMembers ? Math.min(ANSWERING_NANOS, joinTimeoutNanos) : joinTimeoutNanos;
+            if (isAnyMissing && now.nanos() - enoughNanos < waitNanos) {
+                awaitsPeers = missingCount == 0 && !hasAllMembers;
                 return awaitsPeers ? "starting: " + awaitedPeersText() : WAITS;
             }
             awaitsFormerPeers = mayBeFound(now);

@@ -189,6 +189,11 @@ public final class Roster {
         return !seated.isEmpty() || rows().stream().anyMatch(row -> row.seatCounter() > 0);
     }
 
+    /** Whether any other name has a seat. */
+    public boolean hasSeatBeside(String name) {
+        return seated.stream().anyMatch(row -> !row.name().equals(name));
+    }
+
     long digest() {
         return digest;
     }

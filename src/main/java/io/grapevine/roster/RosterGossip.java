@@ -65,6 +65,7 @@ final class RosterGossip {
     private @Nullable Roster saving;
     private @Nullable Consumer<Roster> saver;
     private boolean hasOwnChange;
+    private boolean isRestored;
 
     RosterGossip(Membership membership) {
         this.membership = membership;
@@ -76,6 +77,7 @@ final class RosterGossip {
     void restore(Roster loaded, @Nullable Consumer<Roster> diskSaver) {
         saved = loaded;
         saver = diskSaver;
+        isRestored = loaded.isFounded();
         merge(loaded);
     }
 
@@ -122,6 +124,10 @@ final class RosterGossip {
     }
 
     // ---- outputs
+
+    boolean isRestored() {
+        return isRestored;
+    }
 
     /** Asks a peer for its report. */
     void ask(Now now, MemberRecord member) {

@@ -38,6 +38,11 @@ public final class RosterView {
         return gossip.roster();
     }
 
+    /** Whether this node has started with the roster of its previous run. */
+    public boolean isRestored() {
+        return gossip.isRestored();
+    }
+
     // ---- who counts
 
     /** Whether this node and the peers with these names are a majority. */

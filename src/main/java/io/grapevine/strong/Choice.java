@@ -7,8 +7,13 @@ import java.util.List;
  *
  * @param refusal why the named node cannot be chosen; empty if it can
  * @param histories empty if there is no conflict
+ * @param needsQuorum whether the kept history serves only with a quorum of its voters, and not in a new generation
  */
-public record Choice(String refusal, List<History> histories) {
+public record Choice(String refusal, List<History> histories, boolean needsQuorum) {
+
+    public Choice(String refusal, List<History> histories) {
+        this(refusal, histories, true);
+    }
 
     /**
      * One of the histories.

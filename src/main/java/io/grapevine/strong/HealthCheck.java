@@ -72,7 +72,8 @@ final class HealthCheck {
                 : tolerance == 0 && healthy < Math.max(all.size(), wanted) ? StrongHealth.State.AT_RISK
                 : healthy < all.size() ? StrongHealth.State.DEGRADED : StrongHealth.State.HEALTHY;
         return new StrongHealth(verdict, problem, tolerance, all, hasLeader ? lagNanos(replica.hasState() ? state.index() : -1) : 0,
-                replica.isInConflict(), voters.size() == 2 && replica.censusTaker().isPair(), isDurable(voters));
+                replica.isInConflict(), replica.contestedWriteCount(),
+                voters.size() == 2 && replica.censusTaker().isPair(), isDurable(voters));
     }
 
     private boolean isDurable(List<Voter> voters) {

@@ -11,6 +11,8 @@ import io.grapevine.strong.group.GroupRules;
 import io.grapevine.strong.group.Peers;
 import io.grapevine.strong.group.StrongSettings;
 import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.KeepRequest;
+import io.grapevine.strong.wire.LogMark;
 import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.MessageKind;
 import io.grapevine.strong.wire.Output;
@@ -39,19 +41,37 @@ final class Overrides {
 
     // ---- grapevine voters recover
 
-    /** Reports what a forced generation would be founded from. If that is confirmed, the node with the most advanced state founds it. */
+    /**
+     * Reports what a forced generation would be founded from. If that is confirmed, the node with the most advanced
+     * state founds it. In a conflict that a recovery has caused, only the nodes with this node's history count.
+     */
     Recovery recover(Now now, Status own, boolean isConfirmed) {
         Census census = replica.censusTaker().take(now, own);
+        GroupReport kept = census.own();
+        if (GroupRules.decide(census) instanceof Decision.AwaitChoice conflict
+                && conflict.followsRecovery()
+                && kept != null
+                && conflict.rivals().contains(kept)) {
+            return keep(now, conflict, kept, isConfirmed);
+        }
+        return recoverQuorum(now, own, census, isConfirmed);
+    }
+
+    /** Another node has passed the command on. Its operator has seen no conflict, so this never chooses in one. */
+    Recovery onRecoverRequest(Now now, Status own) {
+        return recoverQuorum(now, own, replica.censusTaker().take(now, own), true);
+    }
+
+    private Recovery recoverQuorum(Now now, Status own, Census census, boolean isConfirmed) {
         List<Status> nodes = replica.censusTaker().nodesByProgress();
         String refusal = refusalToRecover(census, nodes);
         if (!refusal.isEmpty()) {
             return Recovery.refused(refusal);
         }
-        Recovery plan = new Recovery("", peers.nextGeneration(), census.missing(), nodes.stream()
-                .map(node -> new Recovery.Copy(node.name(), node.position().generation(), node.position().term(), node.position().index())).toList());
+        Recovery plan = new Recovery("", peers.nextGeneration(), census.missing(), copies(nodes), "");
         Origin founder = nodes.get(0).origin();
         if (isConfirmed && founder.equals(own.origin())) {
-            replica.found(now, true);
+            replica.force(now, marks(census.groups()));
         } else if (isConfirmed) {
             mailbox.begin(founder, MessageKind.RECOVER);
         }
@@ -79,6 +99,51 @@ final class Overrides {
         return canElect ? "a majority of the voters answers, so they can elect a leader without a loss" : "";
     }
 
+    /**
+     * Ends a conflict with a new generation. Its state records the choice, so a node that is down now follows it later.
+     * Locks pause as after any recovery, because the other histories may have granted some.
+     */
+    private Recovery keep(Now now, Decision.AwaitChoice conflict, GroupReport kept, boolean isConfirmed) {
+        List<Status> nodes = replica.censusTaker().nodesByProgress().stream()
+                .filter(node -> node.follows(kept.group()))
+                .toList();
+        if (!replica.isInConflict() || nodes.isEmpty()) {
+            return Recovery.refused("the nodes are still comparing their strong keys; try again in a few seconds");
+        }
+        String choice = "Of the conflicting histories, this keeps the " + conflict.describe(kept::equals)
+                + ". It sets aside " + conflict.describe(rival -> !rival.equals(kept)) + ".";
+        Status founder = nodes.get(0);
+        // The previous release can only join the kept group as it is.
+        boolean founds = founder.history() != null;
+        long generation = founds ? peers.nextGeneration() : kept.group().generation();
+        KeepRequest request = new KeepRequest(kept.group(), marks(conflict.rivals()));
+        if (isConfirmed && !founds) {
+            announceChoice(kept.group());
+        } else if (isConfirmed && founder.origin().equals(replica.origin())) {
+            onKeepRequest(now, request);
+        } else if (isConfirmed) {
+            request.write(mailbox.begin(founder.origin(), MessageKind.KEEP));
+        }
+        return new Recovery("", generation, List.of(), copies(nodes), choice);
+    }
+
+    void onKeepRequest(Now now, KeepRequest request) {
+        if (request.kept().equals(replica.group()) && replica.hasState()) {
+            replica.force(now, request.settled());
+        }
+    }
+
+    private static List<LogMark> marks(List<GroupReport> groups) {
+        return groups.stream().flatMap(group -> group.branch().marks()).toList();
+    }
+
+    private static List<Recovery.Copy> copies(List<Status> nodes) {
+        return nodes.stream()
+                .map(node -> new Recovery.Copy(
+                        node.name(), node.position().generation(), node.position().term(), node.position().index()))
+                .toList();
+    }
+
     // ---- grapevine voters choose
 
     /** Reports the conflicting histories. If the choice is confirmed, all reachable nodes join the group of the named node. */
@@ -92,11 +157,18 @@ final class Overrides {
             return new Choice("the node is \"" + name + "\"; allowed: "
                     + histories.stream().flatMap(history -> history.nodes().stream()).sorted().collect(Collectors.joining(", ")), histories);
         }
+        if (conflict.followsRecovery()) {
+            return new Choice(keep(now, conflict, kept.get(), isConfirmed).refusal(), histories, false);
+        }
         if (isConfirmed) {
-            broadcast(MessageKind.CHOOSE, kept.get().group()::write);
-            replica.onChoice(kept.get().group());
+            announceChoice(kept.get().group());
         }
         return new Choice("", histories);
+    }
+
+    private void announceChoice(Group kept) {
+        broadcast(MessageKind.CHOOSE, kept::write);
+        replica.onChoice(kept);
     }
 
     private Choice.History history(GroupReport report, String keptName) {

@@ -37,9 +37,12 @@ import io.grapevine.strong.wire.EngineHost;
 import io.grapevine.strong.wire.FeedMessages;
 import io.grapevine.strong.wire.Fork;
 import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.LastWrite;
+import io.grapevine.strong.wire.LogMark;
 import io.grapevine.strong.wire.LogRecord;
 import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.Position;
+import io.grapevine.strong.wire.RecoveryPoint;
 import io.grapevine.strong.wire.Status;
 import io.grapevine.strong.wire.Voter;
 import java.util.List;
@@ -145,6 +148,13 @@ public final class Replica implements LogOpener.Listener {
         return alarms.isInConflict();
     }
 
+    /** In a conflict, about how many writes only this node's history has. Otherwise 0. */
+    long contestedWriteCount() {
+        return isInConflict() && decision instanceof Decision.AwaitChoice conflict
+                ? conflict.ownWriteCount(group())
+                : 0;
+    }
+
     /** How long it has known no leader of its group. */
     long leaderlessNanos() {
         return host.clock().nanos() - leaderNanos;
@@ -165,12 +175,16 @@ public final class Replica implements LogOpener.Listener {
 
     Status status(boolean hasEntries, boolean isLeaving) {
         Group group = group();
-        // The first write of a history may be committed, and still be only in the tail of the log.
-        long writeCount = state.writeCount() == 0 && role instanceof InRaft in && hasTail(in.raft()) && in.raft().hasWritesInTail() ? 1 : state.writeCount();
+        // A write may be committed, and still be only in the tail of the log.
+        LastWrite applied = state.history().lastWrite();
+        LastWrite lastWrite =
+                role instanceof InRaft in && hasTail(in.raft()) ? in.raft().lastWrite(host.now(), applied) : applied;
+        long writeCount = state.writeCount() + (lastWrite.equals(applied) ? 0 : 1);
         Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged() || hasWrongDisk(),
                 log.isRelaxed(), state.isEstablishedIn(group), isRetired, log.maxEntryBytes());
         return new Status(origin, self, settings.prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
-                group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details);
+                group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details,
+                state.history().with(lastWrite));
     }
 
     private Status.View view(Affiliation affiliation) {
@@ -432,7 +446,7 @@ public final class Replica implements LogOpener.Listener {
         } else if (decision instanceof Decision.Join join) {
             join(now, join.group());
         } else if (decision instanceof Decision.Found) {
-            found(now, false);
+            found(now, false, List.of());
         } else if (led != null && role instanceof InGroup in) {
             onLeader(now, own, in.affiliation(), led);
         }
@@ -480,8 +494,13 @@ public final class Replica implements LogOpener.Listener {
         }
     }
 
+    /** Forces a generation from the state of this node, which must be whole. See {@link RecoveryPoint#settled}. */
+    void force(Now now, List<LogMark> settled) {
+        found(now, true, settled);
+    }
+
     /** Founds a group from the state of this node, which must be whole. */
-    void found(Now now, boolean isForced) {
+    private void found(Now now, boolean isForced, List<LogMark> settled) {
         Group last = group();
         boolean isFromFile = !hasState();
         Fork fork = new Fork(last != null && !isFromFile ? last.tag() : 0, position());
@@ -489,13 +508,13 @@ public final class Replica implements LogOpener.Listener {
         self = isMember() ? self.next() : self;
         Group founded = peers.nextGroup(now, self, last, isForced);
         if (last != null || isForced) {
-            alarms.onFounded(founded);
+            alarms.onFounded(founded, decision instanceof Decision.AwaitChoice);
         }
         leaderNanos = host.clock().nanos();
         servedNanos = leaderNanos;
         Affiliation affiliation = new Affiliation(founded, fork, List.of());
         enter(affiliation);
-        state.found(now, founded, isFromFile);
+        state.found(now, founded, isFromFile, last, settled);
         // The old files have ended with the old state. So a crash brings back either the whole old log or the new group, and nobody hears of that group before.
         log.onLeft();
         startRaft(now, affiliation, 0, null);

@@ -40,6 +40,7 @@ import io.grapevine.strong.wire.FeedMessages;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Heartbeats;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.KeepRequest;
 import io.grapevine.strong.wire.Lane;
 import io.grapevine.strong.wire.Mailbox;
 import io.grapevine.strong.wire.MalformedMessages;
@@ -734,7 +735,8 @@ public final class StrongService {
                 case BACKUP -> action(Restore.checked(BackupPart.read(in), state.entries()), part -> backup.onPart(part));
                 case SEEN -> action(SeenWrites.read(in), writes -> onSeen(from, writes));
                 case RELEASE -> () -> needsReview |= departure.onRelease();
-                case RECOVER -> () -> recover(true);
+                case RECOVER -> () -> override(Recovery::refused, overrides::onRecoverRequest);
+                case KEEP -> action(KeepRequest.read(in), request -> overrides.onKeepRequest(host.now(), request));
                 case CHOOSE -> action(Group.read(in), group -> replica.onChoice(group));
                 case RETIRE -> action(in.texts(), names -> replica.onRetired(names));
                 case READS -> action(in.list(Input::i64), keyHashes -> keyHashes.forEach(state.entries().eviction()::onFollowerRead));

@@ -21,7 +21,10 @@ import io.grapevine.strong.wire.FeedMessages;
 import io.grapevine.strong.wire.Fork;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.KeepRequest;
 import io.grapevine.strong.wire.Lane;
+import io.grapevine.strong.wire.LastWrite;
+import io.grapevine.strong.wire.LogMark;
 import io.grapevine.strong.wire.LogRecord;
 import io.grapevine.strong.wire.MessageKind;
 import io.grapevine.strong.wire.Outcome;
@@ -29,11 +32,13 @@ import io.grapevine.strong.wire.Output;
 import io.grapevine.strong.wire.Payload;
 import io.grapevine.strong.wire.Position;
 import io.grapevine.strong.wire.Probe;
+import io.grapevine.strong.wire.RecoveryPoint;
 import io.grapevine.strong.wire.Request;
 import io.grapevine.strong.wire.SeenWrites;
 import io.grapevine.strong.wire.Slot;
 import io.grapevine.strong.wire.Status;
 import io.grapevine.strong.wire.Voter;
+import io.grapevine.strong.wire.WriteHistory;
 import io.microraft.MembershipChangeMode;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
@@ -97,6 +102,7 @@ final class MessageSamples {
             case SEEN -> SeenWrites.read(in)::write;
             case BACKUP -> BackupPart.read(in)::write;
             case CHOOSE -> Group.read(in)::write;
+            case KEEP -> KeepRequest.read(in)::write;
             case RETIRE -> writer(in.texts());
             case READS -> hashes(in.list(Input::i64));
             case APPLIED -> AppliedIndex.read(in)::write;
@@ -111,6 +117,13 @@ final class MessageSamples {
             add(MessageKind.STATUS, role.name(), status(new Status.View(new Group(3, 11, FIRST, 12, 2), role, 4, List.of(FIRST), List.of(FIRST, SECOND), "p",
                     role == Status.Role.LOADING ? null : new Fork(13, POSITION)))::write);
         }
+        Group forced = new Group(3, 11, FIRST, 12, 3);
+        List<LogMark> settled = List.of(new LogMark(13, POSITION));
+        LastWrite lastWrite = new LastWrite(new LogMark(14, POSITION), 15);
+        add(MessageKind.STATUS, "WRITTEN", status(null, new WriteHistory(lastWrite, null))::write);
+        add(MessageKind.STATUS, "RECOVERED",
+                status(null, new WriteHistory(lastWrite, new RecoveryPoint(forced, 13, 16, settled)))::write);
+        add(MessageKind.KEEP, "", new KeepRequest(forced, settled)::write);
         add(MessageKind.RELEASE, "", out -> {});
         add(MessageKind.RECOVER, "", out -> {});
         add(MessageKind.APPLIED, "", new AppliedIndex(new Group(3, 11, FIRST, 12, 2), 7, true)::write);
@@ -119,9 +132,14 @@ final class MessageSamples {
         add(MessageKind.READS, "", hashes(List.of(7L, -1L)));
     }
 
+    /** As the previous release sends it. */
     private static Status status(Status.@Nullable View view) {
+        return status(view, null);
+    }
+
+    private static Status status(Status.@Nullable View view, @Nullable WriteHistory history) {
         return new Status(SENDER, FIRST, List.of("s:"), true, false, "full", POSITION, new Position(3, 2, 1), 9, true, view,
-                new Status.Details(3, true, false, true, false, true, 1 << 20));
+                new Status.Details(3, true, false, true, false, true, 1 << 20), history);
     }
 
     private void addStateMessages() {

@@ -40,7 +40,8 @@ record StrongGroup(NodeDriver driver, StrongService service, StrongKeys strong, 
         return new Generation(
                 !recovery.isRefused(),
                 recovery.missing(),
-                recovery.isRefused() ? recovery.refusal() + "." : recovery.risk());
+                recovery.isRefused() ? recovery.refusal() + "." : recovery.risk(),
+                !recovery.choice().isEmpty());
     }
 
     @Override

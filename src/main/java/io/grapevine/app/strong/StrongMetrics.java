@@ -54,6 +54,9 @@ final class StrongMetrics {
                 health -> health.state() == StrongHealth.State.AT_RISK ? 1 : 0);
         healthGauge(metrics, keys, "conflict", "1 while conflicting histories of strong keys wait for an operator's choice, even if this node has a leader.",
                 health -> health.isInConflict() ? 1 : 0);
+        healthGauge(metrics, keys, "conflict.writes",
+                "In a conflict, about how many writes only the history of this node has.",
+                StrongHealth::contestedWriteCount);
         healthGauge(metrics, keys, "lag.seconds", "How far this node lags behind the leader's log. Up to 0.2 s is normal under load.",
                 health -> health.lagNanos() / 1e9);
         metrics.gauges("grapevine.strong.voter.healthy", "1 for a voter that is in sync; 0 if it is missing, lagging, loading, joining, or its disk fails.",

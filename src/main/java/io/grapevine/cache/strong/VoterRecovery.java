@@ -19,7 +19,7 @@ public final class VoterRecovery {
     /** As {@link StrongService#recover}. {@link StrongKeys#view} shows when the new generation has a leader. */
     public Recovery run(boolean isConfirmed) {
         StrongService service = keys.service();
-        return service == null ? new Recovery("this cluster has no strong keys", 0, List.of(), List.of()) : service.recover(isConfirmed);
+        return service == null ? Recovery.refused("this cluster has no strong keys") : service.recover(isConfirmed);
     }
 
     /** As {@link StrongService#choose}. */

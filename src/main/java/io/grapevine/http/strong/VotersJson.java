@@ -55,7 +55,8 @@ final class VotersJson {
                 json.writeEndObject();
             }
             json.writeEndArray();
-            boolean lacksQuorum = choice.histories().stream().anyMatch(history -> history.isKept() && !history.hasQuorum());
+            boolean lacksQuorum = choice.needsQuorum()
+                    && choice.histories().stream().anyMatch(history -> history.isKept() && !history.hasQuorum());
             json.writeStringField("risk", RISK_OF_CHOICE + (lacksQuorum ? RISK_WITHOUT_QUORUM : ""));
             json.writeEndObject();
         });

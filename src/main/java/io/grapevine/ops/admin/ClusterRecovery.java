@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets the surviving nodes continue without a lost majority: first the seats of merged keys, then the voters of strong
- * keys. Each step is skipped where a majority exists, so the operation can be repeated.
+ * keys. Each step is skipped where a majority exists, so the operation can be repeated. If an earlier recovery
+ * has left conflicting histories of strong keys, it keeps that of this node.
  */
 final class ClusterRecovery {
 
@@ -73,7 +74,7 @@ final class ClusterRecovery {
             Future<?> seats = roster.hasMajority()
                     ? Future.succeededFuture()
                     : calls.callAll(RECOVER, JsonObject.of("lost", JsonLists.of(roster.lostSeats())));
-            return seats.compose(done -> finish(false, driver.nanos() + WAIT_NANOS))
+            return seats.compose(done -> finish(plan, false, driver.nanos() + WAIT_NANOS))
                     .map(served -> plan.asRecovered());
         });
     }
@@ -109,13 +110,15 @@ final class ClusterRecovery {
         if (!roster.hasMajority()) {
             risks.add(RISK_OF_SEATS);
         }
+        boolean isChoice = false;
         if (strong.lacksLeader()) {
             RaftGroup.Generation next = strong.forceGeneration(false);
+            isChoice = next.isChoice();
             lost.addAll(next.missing());
             risks.add("Strong keys and locks: " + next.text());
             risks.add(LOCK_PAUSE);
         }
-        return new RecoveryResult(false, List.copyOf(roster.living()), List.copyOf(lost), risks);
+        return new RecoveryResult(false, List.copyOf(roster.living()), List.copyOf(lost), risks, isChoice);
     }
 
     /**
@@ -123,8 +126,15 @@ final class ClusterRecovery {
      *
      * @param isForced whether that generation has been requested
      */
-    private Future<Void> finish(boolean isForced, long deadlineNanos) {
-        RaftGroup.Generation next = isForced || !strong.lacksLeader() ? null : strong.forceGeneration(true);
+    private Future<Void> finish(RecoveryResult plan, boolean isForced, long deadlineNanos) {
+        boolean forces = !isForced && strong.lacksLeader();
+        if (forces && !plan.isChoice() && strong.forceGeneration(false).isChoice()) {
+            return Future.failedFuture(new RefusedOperationException(
+                    Category.CONFLICT,
+                    "the nodes have just found conflicting histories of strong keys, and none was chosen."
+                            + " Repeat the command without --confirm to see them"));
+        }
+        RaftGroup.Generation next = forces ? strong.forceGeneration(true) : null;
         String obstacle = next == null || next.isPossible() ? obstacle() : "strong keys wait: " + next.text();
         if (obstacle == null) {
             return Future.succeededFuture();
@@ -133,7 +143,7 @@ final class ClusterRecovery {
             return Future.failedFuture(unavailable("the recovery is not complete, and can be repeated; " + obstacle));
         }
         boolean hasForced = isForced || next != null && next.isPossible();
-        return vertx.timer(POLL_MILLIS, TimeUnit.MILLISECONDS).compose(due -> finish(hasForced, deadlineNanos));
+        return vertx.timer(POLL_MILLIS, TimeUnit.MILLISECONDS).compose(due -> finish(plan, hasForced, deadlineNanos));
     }
 
     /** Why this node does not serve all keys yet; null if it does. */

@@ -13,8 +13,9 @@ public interface RaftGroup {
      *
      * @param missing the voters that it gives up
      * @param text what may be lost if it is possible, and otherwise why it is not
+     * @param isChoice whether it ends a conflict in favor of this node's history
      */
-    record Generation(boolean isPossible, List<String> missing, String text) {}
+    record Generation(boolean isPossible, List<String> missing, String text, boolean isChoice) {}
 
     /** The names of the voters; null while the cluster has no Raft log. */
     default @Nullable List<String> voters() {
@@ -28,7 +29,7 @@ public interface RaftGroup {
 
     /** Describes a new generation without the missing voters, and begins it if that is confirmed and possible. */
     default Generation forceGeneration(boolean isConfirmed) {
-        return new Generation(false, List.of(), "this cluster has no strong keys.");
+        return new Generation(false, List.of(), "this cluster has no strong keys.", false);
     }
 
     /** Asks the leader to take a vote away. */

@@ -68,7 +68,8 @@ public final class CensusTaker {
                 voters.stream().anyMatch(Voter::isDurable) || nodes.stream().anyMatch(node -> node.self().isDurable()),
                 all.stream().anyMatch(node -> node.isInLineageOf(group) && (node.writeCount() > 0 || node.details().isDamaged())),
                 group.isForced() || nodes.stream().anyMatch(node -> node.details().isEstablished()),
-                peers.hasSeenServing(group) || nodes.stream().anyMatch(Status::isWitness), favorsAvailability());
+                peers.hasSeenServing(group) || nodes.stream().anyMatch(Status::isWitness), favorsAvailability(),
+                Branch.of(group, nodes, peers.forkOf(group)));
     }
 
     /** @param latest the most advanced node of the group */

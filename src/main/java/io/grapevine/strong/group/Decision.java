@@ -2,7 +2,9 @@ package io.grapevine.strong.group;
 
 import io.grapevine.strong.wire.Group;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What a node does about its group: the output of the {@link GroupRules}. */
 public sealed interface Decision {
@@ -22,8 +24,8 @@ public sealed interface Decision {
         @Override
         public String obstacle() {
             return "these voters are missing: " + String.join(", ", names)
-                    + ". Start them if they are not running. Only if they are lost for good, run"
-                    + " 'grapevine recover' to continue without them,"
+                    + ". Ask them first, because they may still serve behind a partition, and start them if they are"
+                    + " not running. Only if they are lost for good, run 'grapevine recover' to continue without them,"
                     + " which loses the writes that only they have";
         }
     }
@@ -52,15 +54,43 @@ public sealed interface Decision {
     /**
      * Each of these groups may have writes that the others lack, so an operator has to choose one.
      *
+     * @param followsRecovery whether a recovery has split two of them. None serves then
      * @param mayServe whether this node's group keeps serving clients in the meantime
      */
-    record AwaitChoice(List<GroupReport> rivals, boolean mayServe) implements Decision {
+    record AwaitChoice(List<GroupReport> rivals, boolean followsRecovery, boolean mayServe) implements Decision {
 
         @Override
         public String obstacle() {
+            if (followsRecovery) {
+                return "a recovery has left the strong keys with conflicting histories: " + describe(rival -> true)
+                        + ". Run 'grapevine recover --confirm' on a node of the history to keep (in a pod, with"
+                        + " kubectl exec), which sets the other writes aside in backups";
+            }
             return "the strong keys have conflicting histories: " + rivals.stream()
                     .map(rival -> "one on " + rival.nodes().stream().sorted().collect(Collectors.joining(", "))).sorted().collect(Collectors.joining(", and "))
                     + ". Run 'grapevine voters choose NODE' to keep the history of that node, which sets the other writes aside";
+        }
+
+        /** The nodes and the writes of some of the rivals, in words for people. */
+        public String describe(Predicate<GroupReport> which) {
+            return rivals.stream()
+                    .filter(which)
+                    .map(rival -> "one on " + rival.nodes().stream().sorted().collect(Collectors.joining(", ")) + " ("
+                            + rival.branch().describe(branches()) + ")")
+                    .sorted()
+                    .collect(Collectors.joining(", and "));
+        }
+
+        /** About how many writes only this group has; 0 if it is none of the rivals. */
+        public long ownWriteCount(@Nullable Group group) {
+            return rivals.stream()
+                    .filter(rival -> rival.group().equals(group))
+                    .mapToLong(rival -> rival.branch().ownWriteCount(branches()))
+                    .sum();
+        }
+
+        private List<Branch> branches() {
+            return rivals.stream().map(GroupReport::branch).toList();
         }
     }
 

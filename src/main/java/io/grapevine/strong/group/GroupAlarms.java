@@ -55,7 +55,13 @@ public final class GroupAlarms {
     }
 
     /** This node has founded a group in the place of another one. */
-    public void onFounded(Group founded) {
+    public void onFounded(Group founded, boolean endsConflict) {
+        if (endsConflict) {
+            host.report(NodeEvent.Level.ALARM, "strong-generation", "an operator has chosen this node's history of the"
+                    + " strong keys, so it founds generation " + founded.generation()
+                    + "; the nodes of the other histories set their keys aside");
+            return;
+        }
         host.report(NodeEvent.Level.ALARM, "strong-generation", (founded.isForced() ? "an operator has given up the missing voters of strong keys"
                 : "a majority of the voters of strong keys has lost its log") + ", so this node founds generation " + founded.generation()
                 + " from the most advanced state that is left; writes that only the lost voters had are gone");

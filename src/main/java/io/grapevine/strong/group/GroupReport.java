@@ -16,7 +16,7 @@ import java.util.SortedMap;
  * @param favorsAvailability whether it continues without voters that are merely unreachable: see {@link QuorumPolicy}
  */
 public record GroupReport(Group group, SortedMap<String, Presence> voters, List<String> nodes, boolean hasLeader, boolean isOnDisk, boolean hasWrites,
-        boolean isEstablished, boolean isRunning, boolean favorsAvailability) {
+        boolean isEstablished, boolean isRunning, boolean favorsAvailability, Branch branch) {
 
     /** What has become of a voter. */
     public enum Presence {
@@ -37,6 +37,11 @@ public record GroupReport(Group group, SortedMap<String, Presence> voters, List<
 
     public boolean canElect() {
         return isMajority(voters(Presence.PRESENT).size());
+    }
+
+    /** Whether a recovery has split the two, and the config does not accept that writes are lost. */
+    boolean isSplitFrom(GroupReport other) {
+        return !favorsAvailability && branch.isSplitFrom(other.branch);
     }
 
     /** Whether it has a leader, or is about to elect one. */

@@ -29,10 +29,14 @@ public final class GroupRules {
         if (next.isPresent()) {
             return new Decision.Join(next.get().group());
         }
-        List<GroupReport> rivals = staying.stream().filter(one -> staying.stream().anyMatch(other -> conflicts(one, other))).toList();
+        // If each of several groups gives way to the next one, none of them can.
+        List<GroupReport> rivals = staying.isEmpty() ? groups
+                : staying.stream().filter(one -> staying.stream().anyMatch(other -> conflicts(one, other))).toList();
         if (!rivals.isEmpty()) {
             Optional<GroupReport> serving = rivals.stream().filter(rival -> rival.isRunning() && rival.canElect()).max(RANK);
-            return new Decision.AwaitChoice(rivals, serving.isPresent() && serving.get().equals(own));
+            boolean followsRecovery = rivals.stream().anyMatch(one -> rivals.stream().anyMatch(one::isSplitFrom));
+            boolean mayServe = !followsRecovery && serving.isPresent() && serving.get().equals(own);
+            return new Decision.AwaitChoice(rivals, followsRecovery, mayServe);
         }
         if (groups.stream().anyMatch(GroupReport::isViable)) {
             return new Decision.Stay();
@@ -65,6 +69,9 @@ public final class GroupRules {
 
     /** Whether the nodes of one group join the other by themselves. No two groups give way to each other. */
     private static boolean givesWay(GroupReport one, GroupReport other) {
+        if (one.isSplitFrom(other)) {
+            return givesWayAfterRecovery(one, other);
+        }
         if (one.group().supersedes(other.group()) || other.group().supersedes(one.group())) {
             return other.group().supersedes(one.group());
         }
@@ -74,9 +81,23 @@ public final class GroupRules {
         return other.hasLeader() && isExpendable(one, other) && (!one.isViable() || !isExpendable(other, one) || RANK.compare(other, one) > 0);
     }
 
+    /**
+     * A history gives way only if that loses no write but those that the operator has given up. If either may, the
+     * later recovery stays. A group that was given up takes nodes back only while it has a leader.
+     */
+    private static boolean givesWayAfterRecovery(GroupReport one, GroupReport other) {
+        if (!one.branch().isExpendableFor(other.branch())) {
+            return false;
+        }
+        boolean isPreferred =
+                !one.group().supersedes(other.group()) && Group.ORDER.compare(other.group(), one.group()) > 0;
+        return other.group().supersedes(one.group())
+                || other.hasLeader() && (isPreferred || !other.branch().isExpendableFor(one.branch()));
+    }
+
     /** Whether neither group may ever give way to the other, so that an operator has to choose. */
     private static boolean conflicts(GroupReport one, GroupReport other) {
-        return !one.equals(other) && !isExpendable(one, other) && !isExpendable(other, one);
+        return one.isSplitFrom(other) || !one.equals(other) && !isExpendable(one, other) && !isExpendable(other, one);
     }
 
     /** Whether one group has no writes that the other lacks, or the config accepts their loss. */

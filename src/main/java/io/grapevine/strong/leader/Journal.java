@@ -383,7 +383,7 @@ public final class Journal implements StrongEntries.Journal {
                 state.setAncestry(batch.ancestry);
             }
             batch.atomic.forEach(effect -> state.apply(now, effect));
-            state.commit(index, record, batch.lastNumber, batch.changes.size(), batch.rows);
+            state.commit(now, index, record, batch.lastNumber, batch.changes.size(), batch.rows);
             state.entries().uncommitted().commit(now);
             sideEffects.onCommitted(now, batch.stagedPosition);
         }

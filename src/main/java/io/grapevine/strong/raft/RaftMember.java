@@ -5,6 +5,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.strong.state.Effects;
 import io.grapevine.strong.state.StrongState;
 import io.grapevine.strong.wire.Group;
+import io.grapevine.strong.wire.LastWrite;
 import io.grapevine.strong.wire.LogRecord;
 import io.grapevine.strong.wire.Position;
 import io.grapevine.strong.wire.Voter;
@@ -37,7 +38,6 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -362,10 +362,15 @@ public final class RaftMember {
         return new Position(group.generation(), internals.log().lastLogOrSnapshotTerm(), internals.log().lastLogOrSnapshotIndex());
     }
 
-    /** Whether a record that the state lacks has writes of clients. */
-    public boolean hasWritesInTail() {
-        return LongStream.rangeClosed(host.appliedIndex() + 1, internals.log().lastLogOrSnapshotIndex())
-                .anyMatch(index -> internals.log().getLogEntry(index).getOperation() instanceof LogRecord record && Effects.hasWrites(record.effects()));
+    /** The last write among the records that are not applied yet, or else the given last write of the state. */
+    public LastWrite lastWrite(Now now, LastWrite applied) {
+        for (long index = internals.log().lastLogOrSnapshotIndex(); index > host.appliedIndex(); index--) {
+            if (internals.log().getLogEntry(index).getOperation() instanceof LogRecord record
+                    && Effects.hasWrites(record.effects())) {
+                return applied.next(now, new Position(position().generation(), record.term(), index), record);
+            }
+        }
+        return applied;
     }
 
     /** Applies the records that are not known to be committed. The lost leader of a group may have answered them. */

@@ -156,11 +156,19 @@ public final class Effects {
         return found;
     }
 
-    /** Whether the effects of a record change a key or a lock. Such changes come before the replies, and never share a record with a change of the prefixes. */
+    /**
+     * Whether the effects of a record change a key or a lock, other than by expiry or eviction. Such changes come
+     * before the replies, and never share a record with a change of the prefixes.
+     */
     public static boolean hasWrites(byte @Nullable [] effects) {
         for (Input in = new Input(effects == null ? new byte[0] : effects); in.hasMore();) {
             int kind = in.u8();
-            if (kind != AtomicEffect.KIND) {
+            if (kind == REMOVE) {
+                in.i64();
+                if (CAUSES.get(in.u8()) == RemovalCause.REMOVED) {
+                    return true;
+                }
+            } else if (kind != AtomicEffect.KIND) {
                 return kind != LAST_NUMBER && kind != REPLY && kind != PREFIXES;
             } else if (!(AtomicEffect.read(in) instanceof AtomicEffect.Summary)) {
                 return true;

@@ -10,9 +10,13 @@ import io.grapevine.node.strong.StrongEntries;
 import io.grapevine.store.block.KeyPrefixes;
 import io.grapevine.strong.wire.Group;
 import io.grapevine.strong.wire.Input;
+import io.grapevine.strong.wire.LastWrite;
+import io.grapevine.strong.wire.LogMark;
 import io.grapevine.strong.wire.LogRecord;
 import io.grapevine.strong.wire.Output;
 import io.grapevine.strong.wire.Position;
+import io.grapevine.strong.wire.RecoveryPoint;
+import io.grapevine.strong.wire.WriteHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -66,6 +70,7 @@ public final class StrongState {
     private long lastNumber;
     private PrefixSet prefixes = PrefixSet.NONE;
     private Ancestry ancestry = Ancestry.NONE;
+    private WriteHistory history = WriteHistory.NONE;
     private AtomicTable atomic = new AtomicTable();
     /** Looks for merged entries under a new prefix; null if there are none. */
     private @Nullable DotScan sweep;
@@ -183,6 +188,10 @@ public final class StrongState {
         return ancestry;
     }
 
+    public WriteHistory history() {
+        return history;
+    }
+
     /** For a committed record of this leader. */
     public void setAncestry(Ancestry changed) {
         ancestry = changed;
@@ -191,8 +200,13 @@ public final class StrongState {
 
     // ---- records
 
-    /** Makes this whole state the beginning of the log of a new group. */
-    public void found(Now now, Group founded, boolean isFromFile) {
+    /**
+     * Makes this whole state the beginning of the log of a new group.
+     *
+     * @param last the group that this node has followed; null if there is none
+     * @param settled as {@link RecoveryPoint#settled}, if the new group is forced
+     */
+    public void found(Now now, Group founded, boolean isFromFile, @Nullable Group last, List<LogMark> settled) {
         if (!isWhole) {
             throw new IllegalStateException("a group cannot be founded from a partial state");
         } else if (position.equals(Position.NONE)) {
@@ -204,8 +218,21 @@ public final class StrongState {
         }
         ancestry = ancestry.orElse(founded.tag());
         writeCount = Math.max(writeCount, keyCount());
+        history = new WriteHistory(history.lastWrite().in(last),
+                founded.isForced() ? recoveryPoint(founded, last, settled) : history.recovery());
         jumpCount++;
         jumpTo(founded, new Position(founded.generation(), 0, 0));
+    }
+
+    private RecoveryPoint recoveryPoint(Group forced, @Nullable Group last, List<LogMark> settled) {
+        long parentTag = last != null && last.generation() == position.generation() ? last.tag() : 0;
+        List<LogMark> marks = new ArrayList<>(List.of(new LogMark(parentTag, position)));
+        marks.addAll(settled);
+        RecoveryPoint earlier = history.recovery();
+        if (earlier != null) {
+            marks.addAll(earlier.settled());
+        }
+        return new RecoveryPoint(forced, parentTag, writeCount, marks);
     }
 
     /** Removes the entries of a state that was abandoned or only partly loaded. */
@@ -245,7 +272,7 @@ public final class StrongState {
             invalidate();
             throw e;
         }
-        onApplied(index, record);
+        onApplied(now, index, record);
         appliedListener.accept(now, record);
     }
 
@@ -276,12 +303,12 @@ public final class StrongState {
     }
 
     /** Takes a committed record of this leader, whose entries it has written when it ran the commands. */
-    public void commit(long index, LogRecord record, long number, int changeCount, List<ReplyTable.Row> rows) {
+    public void commit(Now now, long index, LogRecord record, long number, int changeCount, List<ReplyTable.Row> rows) {
         version += changeCount;
         writeCount += changeCount;
         lastNumber = number;
         rows.forEach(row -> remember(row, record));
-        onApplied(index, record);
+        onApplied(now, index, record);
     }
 
     private void remember(ReplyTable.Row row, LogRecord record) {
@@ -299,8 +326,11 @@ public final class StrongState {
         }
     }
 
-    private void onApplied(long index, LogRecord record) {
+    private void onApplied(Now now, long index, LogRecord record) {
         position = new Position(position.generation(), record.term(), index);
+        if (Effects.hasWrites(record.effects())) {
+            history = history.with(history.lastWrite().next(now, position, record));
+        }
         recent.add(index, record);
     }
 
@@ -391,6 +421,7 @@ public final class StrongState {
         jumpTo(null, Position.NONE);
         isWhole = false;
         ancestry = Ancestry.NONE;
+        history = WriteHistory.NONE;
         writeCount = 0;
     }
 
@@ -412,12 +443,9 @@ public final class StrongState {
             out.i64(writeCount);
             // A snapshot leaves it out, because it may be restored into another cluster.
             boolean tellsVoters = withReplies && hasHadThreeVoters;
-            if (idempotency.bytes() > 0) {
-                // Also in a snapshot, from which a group may go on within the minute. These replies contain no values.
-                idempotency.write(out.flag(tellsVoters));
-            } else if (tellsVoters) {
-                out.flag(true);
-            }
+            // Also in a snapshot, from which a group may go on within the minute. These replies contain no values.
+            idempotency.write(out.flag(tellsVoters));
+            history.write(out);
         }
     }
 
@@ -440,6 +468,9 @@ public final class StrongState {
         if (in.hasMore()) {
             idempotency.read(in, now.nanos());
         }
+        history = in.hasMore()
+                ? WriteHistory.read(in)
+                : WriteHistory.NONE.with(LastWrite.assumed(position, writeCount));
         entries.withheld().restoreMerged(now);
     }
 

@@ -50,7 +50,11 @@ public final class Input {
 
     /** Reads a field of {@link Output#optional}. Returns the default if the sender has left it out. */
     public <T> T optional(Function<Input, T> reader, T absent) {
-        return isFrame && hasMore() ? reader.apply(this) : absent;
+        return hasOptional() ? reader.apply(this) : absent;
+    }
+
+    boolean hasOptional() {
+        return isFrame && hasMore();
     }
 
     public int u8() {

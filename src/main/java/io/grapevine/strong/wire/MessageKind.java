@@ -35,7 +35,9 @@ public enum MessageKind {
     /** The hashes of keys that a follower has read, for the leader's eviction: {@code ReadReport}. */
     READS(14),
     /** Asks the receiver to report when it has applied a record, or is that report: an {@link AppliedIndex}. */
-    APPLIED(15);
+    APPLIED(15),
+    /** A {@link KeepRequest}. Only for a node whose status has a {@link WriteHistory}. */
+    KEEP(16);
 
     private static final WireCodes<MessageKind> CODES = new WireCodes<>(MessageKind.class);
 

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param writeCount as {@code StrongState.writeCount}
  * @param isWitness whether this run has known a leader of its group that took requests. It has not if it knows the group only from its disk
  * @param view null if it knows no group
+ * @param history of its state and the tail of its log; null if it runs the previous release
  */
 public record Status(Origin origin, Voter self, List<String> prefixes, boolean hasEntries, boolean isLeaving, String diskProblem, Position position,
-        Position durable, long writeCount, boolean isWitness, @Nullable View view, Details details) {
+        Position durable, long writeCount, boolean isWitness, @Nullable View view, Details details,
+        @Nullable WriteHistory history) {
 
     /**
      * The fields that only framed messages carry.
@@ -92,7 +94,8 @@ public record Status(Origin origin, Voter self, List<String> prefixes, boolean h
 
     public static Status read(Input in) {
         return new Status(in.origin(), Voter.read(in), in.texts(), in.flag(), in.flag(), in.text(), Position.read(in), Position.read(in),
-                in.i64(), in.flag(), in.flag() ? View.read(in) : null, in.optional(Details::read, Details.UNKNOWN));
+                in.i64(), in.flag(), in.flag() ? View.read(in) : null, in.optional(Details::read, Details.UNKNOWN),
+                in.hasOptional() ? WriteHistory.read(in) : null);
     }
 
     public void write(Output out) {
@@ -104,6 +107,9 @@ public record Status(Origin origin, Voter self, List<String> prefixes, boolean h
             view.write(out);
         }
         out.optional((Output to, Details all) -> all.write(to), details);
+        if (history != null) {
+            out.optional((Output to, WriteHistory all) -> all.write(to), history);
+        }
     }
 
     public String name() {
@@ -112,6 +118,14 @@ public record Status(Origin origin, Voter self, List<String> prefixes, boolean h
 
     public @Nullable Group group() {
         return view == null ? null : view.group;
+    }
+
+    public LastWrite lastWrite() {
+        return history == null ? LastWrite.assumed(position, writeCount) : history.lastWrite();
+    }
+
+    public @Nullable RecoveryPoint recovery() {
+        return history == null ? null : history.recovery();
     }
 
     /** The voters of its group, as it knows them. */

@@ -33,7 +33,7 @@ final class StateScanTest {
         long number = state.lastNumber() + 1;
         Key key = map.key(("k" + index).getBytes(StandardCharsets.UTF_8));
         strong.install(NOW, strong.create(number, number, VersionedEntry.FOREVER, StrongEntries.block(key, "text/plain", VALUE), null));
-        state.commit(number, new LogRecord(1, NOW.nanos(), null), number, 1, List.of());
+        state.commit(NOW, number, new LogRecord(1, NOW.nanos(), null), number, 1, List.of());
     }
 
     @ParameterizedTest
