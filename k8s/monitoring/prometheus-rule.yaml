@@ -245,6 +245,11 @@ spec:
           labels: { severity: critical }
           annotations:
             summary: "the strong keys of {{ $labels.job }} have conflicting histories, and an operator has to choose one"
+            description: >-
+              Writes that only a node's history has:
+              {{- range printf "grapevine_strong_conflict_writes{job=%q,namespace=%q}" $labels.job $labels.namespace
+              | query | sortByLabel "instance" }} {{ .Labels.instance }} about {{ .Value }};{{ end }}
+              'grapevine doctor' says how to choose.
             runbook_url: docs/RUNBOOK.md#grapevinestrongconflict
         # The leader's view counts: a node that is cut off takes all others for missing.
         - alert: GrapevineStrongAtRisk

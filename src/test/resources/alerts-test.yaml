@@ -309,6 +309,8 @@ tests:
     input_series:
       - { series: 'grapevine_strong_conflict{job="g",namespace="shop",instance="a"}', values: "0x4 1x9 0x10" }
       - { series: 'grapevine_strong_conflict{job="g",namespace="shop",instance="b"}', values: "0x4 1x9 0x10" }
+      - { series: 'grapevine_strong_conflict_writes{job="g",namespace="shop",instance="a"}', values: "0x4 3x9 0x10" }
+      - { series: 'grapevine_strong_conflict_writes{job="g",namespace="shop",instance="b"}', values: "0x4 52x9 0x10" }
     alert_rule_test:
       - { eval_time: 4m, alertname: GrapevineStrongConflict }
       - eval_time: 8m
@@ -317,6 +319,8 @@ tests:
           - exp_labels: { job: g, namespace: shop, severity: critical }
             exp_annotations:
               summary: "the strong keys of g have conflicting histories, and an operator has to choose one"
+              description: >-
+                Writes that only a node's history has: a about 3; b about 52; 'grapevine doctor' says how to choose.
               runbook_url: docs/RUNBOOK.md#grapevinestrongconflict
       - { eval_time: 20m, alertname: GrapevineStrongConflict }
   - name: one node falls behind the leader of strong keys

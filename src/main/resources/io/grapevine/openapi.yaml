@@ -971,6 +971,7 @@ paths:
       operationId: recoverCluster
       tags: [Admin]
       summary: Continue without a majority that is lost for good
+      description: If a recovery has left conflicting histories of strong keys, this keeps that of the called node.
       parameters:
         - $ref: '#/components/parameters/Confirm'
       responses:
@@ -2253,10 +2254,11 @@ components:
         note: {type: [string, 'null']}
     ClusterRecovery:
       type: object
-      required: [needed, recovered, survivors, lost, risks]
+      required: [needed, recovered, conflict, survivors, lost, risks]
       properties:
         needed: {type: boolean, description: False if the seats and the voters have a majority.}
         recovered: {type: boolean}
+        conflict: {type: boolean, description: Whether it keeps this node's strong keys and sets other histories aside.}
         survivors: {type: array, items: {type: string}}
         lost: {type: array, items: {type: string}, description: The nodes that are given up.}
         risks: {type: array, items: {type: string}, description: What may be lost.}

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param rows the names that have a seat or may hold data, sorted
  * @param reformsByItself whether a lost majority returns by a {@link Reformation}
+ * @param isLost whether the node had a roster file that it cannot use, and has met no peer since
  * @param retainedBytes the expired values that this node keeps because another one may have renewed them
  */
 public record RosterReport(
@@ -27,10 +28,15 @@ public record RosterReport(
         boolean hasMajority,
         boolean forgetsByItself,
         boolean reformsByItself,
+        boolean isLost,
         long retainedBytes) {
 
     /** The most names that a sentence lists. */
     private static final int MAX_NAMED = 8;
+
+    private static final String ADVICE = ". Ask them first, with 'grapevine cluster' on each: if they still serve,"
+            + " repair the network, and do not recover. Start what is down. Only if the majority is lost for good, keep"
+            + " this node running and run 'grapevine recover' on it (in a pod, with kubectl exec).";
 
     /** The caller holds the node's lock. */
     public static RosterReport of(Node node) {
@@ -47,6 +53,7 @@ public record RosterReport(
                 node.settings().roster().reformsGeneratedNames()
                         && Reformation.appliesTo(
                                 node.roster().rows(), node.members().living()),
+                node.roster().isLost(),
                 node.map().expiry().retained().bytes());
     }
 
@@ -97,6 +104,9 @@ public record RosterReport(
 
     /** Whom a node without a majority waits for, and what to do, in sentences. Null if it waits for nobody. */
     public @Nullable String outage() {
+        if (isLost) {
+            return "This node has lost its roster file, and waits for the other nodes of its cluster" + ADVICE;
+        }
         List<String> names = rows.stream()
                 .filter(row -> !hasMajority && command(row) != null)
                 .map(Row::name)
@@ -111,10 +121,7 @@ public record RosterReport(
             return waiting + ". All names are generated, so the living members form the majority after "
                     + Reformation.AFTER_NANOS / 1_000_000_000 + " s. No command is needed.";
         }
-        return waiting
-                + ". Ask them first, with 'grapevine cluster' on each: if they still serve, repair the network, and do"
-                + " not recover. Start what is down. Only if the majority is lost for good, keep this node running"
-                + " and run 'grapevine recover' on it (in a pod, with kubectl exec).";
+        return waiting + ADVICE;
     }
 
     /** The seats that {@code grapevine recover} gives up: none with a majority, and otherwise all unreachable ones. */

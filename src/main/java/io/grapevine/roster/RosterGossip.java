@@ -66,6 +66,7 @@ final class RosterGossip {
     private @Nullable Consumer<Roster> saver;
     private boolean hasOwnChange;
     private boolean isRestored;
+    private boolean isLost;
 
     RosterGossip(Membership membership) {
         this.membership = membership;
@@ -79,6 +80,10 @@ final class RosterGossip {
         saver = diskSaver;
         isRestored = loaded.isFounded();
         merge(loaded);
+    }
+
+    void setLost(boolean lost) {
+        isLost = lost;
     }
 
     void onSaved(Now now) {
@@ -124,6 +129,11 @@ final class RosterGossip {
     }
 
     // ---- outputs
+
+    /** Whether this node had a roster, and has none now. */
+    boolean isLost() {
+        return isLost && !roster.isFounded();
+    }
 
     boolean isRestored() {
         return isRestored;

@@ -60,7 +60,6 @@ public final class RosterKeeper {
 
     private boolean wasReady;
     private boolean isJoined;
-    private boolean mayFoundAlone = true;
     private long markedNanos;
     /** Since when the coordinator has wanted a change. Earlier reports do not prove that it has a majority. */
     private long proposedNanos = Deadlines.NEVER;
@@ -98,7 +97,7 @@ public final class RosterKeeper {
 
     /** This node had a roster, and cannot read it. Its cluster may still run, so it must not found one by itself. */
     public void onLost() {
-        mayFoundAlone = false;
+        gossip.setLost(true);
     }
 
     public void onSnapshotLoaded() {
@@ -157,7 +156,7 @@ public final class RosterKeeper {
 
     /** Takes the seats of lost members at once, which is unsafe if they still run. */
     public void recover(List<String> lost) {
-        mayFoundAlone = true;
+        gossip.setLost(false);
         gossip.set(roster().with(roster().rows().stream()
                 .filter(row -> lost.contains(row.name()) && !membership.isLiving(row.name()))
                 .map(row -> row.with(Presence.FORGOTTEN, 0, 0).with(Seat.OUT))
@@ -170,7 +169,7 @@ public final class RosterKeeper {
      */
     public boolean tryJoin(Now now) {
         isJoined = isJoined || hasRostersOfPeers(now);
-        boolean mayFound = isJoined && (mayFoundAlone || membership.peerCount() > 0);
+        boolean mayFound = isJoined && (!gossip.isLost() || membership.peerCount() > 0);
         if (mayFound && !roster().isFounded() && gossip.hasMergedAll()) {
             gossip.set(planner.found(roster()));
         }

@@ -43,6 +43,11 @@ public final class RosterView {
         return gossip.isRestored();
     }
 
+    /** Whether this node has lost its roster file, and no peer has replaced it yet. */
+    public boolean isLost() {
+        return gossip.isLost();
+    }
+
     // ---- who counts
 
     /** Whether this node and the peers with these names are a majority. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.grapevine.driver.NodeClock;
 import io.grapevine.testkit.Slow;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +35,7 @@ final class RecoverTest {
     private static void recover(OperatedCluster cluster) {
         soon().untilAsserted(() -> assertThat(call(cluster, "GET", "/v1/entries/session", ""))
                 .startsWith("503 ")
-                .contains(NAMES, ADVICE));
+                .containsSubsequence(NAMES, "Ask them first", ADVICE));
         soon().untilAsserted(() -> assertThat(cluster.run(1, "recover"))
                 .startsWith("0 Surviving: node-1\nTo be given up: node-2, node-3\n")
                 .contains(
@@ -96,6 +98,44 @@ final class RecoverTest {
             assertThat(cluster.run(1, "recover", "--confirm")).startsWith("0 ").contains("Given up: node-3, node-4");
             assertThat(call(cluster, "GET", "/v1/entries/session", "")).isEqualTo("200 ada");
             soon().until(() -> cluster.http(2).ready() == 200);
+        }
+    }
+
+    @Test
+    void lostNodesThatReturnAndServeLeaveTheChoiceToTheOperator(@TempDir Path directory) throws IOException {
+        try (OperatedCluster cluster = new OperatedCluster(directory, 3, config -> {
+                    config.http().put("whenStale", "refuse");
+                    OperatedCluster.strong(config);
+                    OperatedCluster.disk(config, directory);
+                })
+                .startAll()) {
+            writeAndLock(cluster);
+            cluster.crash(2);
+            cluster.crash(3);
+            recover(cluster);
+            assertThat(call(cluster, "PUT", "/v1/entries/s:owner", "recovered")).startsWith("20");
+            cluster.stop(1);
+            cluster.start(2, NodeClock.ofSystem());
+            cluster.start(3, NodeClock.ofSystem());
+            soon().until(() -> cluster.run(2, "put", "s:owner", "returned").startsWith("0 "));
+
+            cluster.start(1, NodeClock.ofSystem());
+            soon().untilAsserted(() -> assertThat(cluster.run(2, "doctor"))
+                    .contains("histories-conflict (node-1, node-2, node-3)", "'grapevine recover --confirm'"));
+            soon().untilAsserted(() -> assertThat(call(cluster, "GET", "/v1/entries/s:owner", ""))
+                    .startsWith("503 ")
+                    .contains("one on node-1 (recovered at ", "one on node-2, node-3 (about 1 write of its own"));
+            soon().until(() -> call(cluster, "GET", "/v1/entries/session", "").equals("200 ada"));
+            assertThat(cluster.http(2).metric("grapevine_strong_conflict_writes")).isOne();
+            assertThat(cluster.run(2, "recover"))
+                    .contains("keeps the one on node-2, node-3", "sets aside one on node-1", "Nothing was changed");
+
+            assertThat(cluster.run(2, "recover", "--confirm")).startsWith("0 ").contains("The conflict has ended");
+            soon().until(() -> call(cluster, "GET", "/v1/entries/s:owner", "").equals("200 returned"));
+            Path kept = directory.resolve("node-1-disk/node-1.abandoned.1");
+            assertThat(cluster.run(2, "doctor")).contains("keys-set-aside (node-1)", kept.toString());
+            Files.delete(kept);
+            assertThat(cluster.run(2, "doctor")).doesNotContain("keys-set-aside", "histories-conflict");
         }
     }
 

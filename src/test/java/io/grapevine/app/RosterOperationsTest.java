@@ -131,6 +131,7 @@ final class RosterOperationsTest {
                 assertThat(writeToMajority(cluster))
                         .as("alone, without a roster")
                         .isEqualTo(504);
+                expect(cluster, "doctor", "no-majority", "has lost its roster file", "'grapevine recover'");
                 cluster.crash(1);
             }
             expect(cluster.startAll(), "cluster", "majority: node-1, node-2.\n");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.google.common.hash.Hashing;
 import io.grapevine.disk.FailingDisk.Step;
+import io.grapevine.roster.Rosters;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -91,6 +92,7 @@ final class RosterStoreTest {
         assertThat(open(directory).load()).isNull();
         assertThat(events).containsExactly("roster-outdated");
         assertThat(directory.resolve("node.roster.outdated")).exists();
+        assertThat(open(directory).hasLostRoster()).isTrue();
     }
 
     @Test
@@ -134,6 +136,17 @@ final class RosterStoreTest {
         Files.write(file, bytes);
         assertThat(DiskSurvey.identify(directory, "node"))
                 .containsExactly(FileIdentity.ofLaterRelease(file, "it has format 2, not 1"));
+    }
+
+    @Test
+    void aRenamedFileKeepsOnlyANodeWithPeersFromFoundingACluster() {
+        store.save(Rosters.ofSeats("node").encode());
+        FailingDisk.failing(disk).add(Step.WRITE);
+        assertThat(store.rewrite()).isTrue();
+        assertThat(open(directory).hasLostRoster()).as("it was alone").isFalse();
+
+        assertThat(store.save(Rosters.ofSeats("node", "peer").encode())).isTrue();
+        assertThat(open(directory).hasLostRoster()).as("a peer has joined since").isTrue();
     }
 
     @Test

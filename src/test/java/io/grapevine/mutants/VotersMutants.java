@@ -36,7 +36,19 @@ final class VotersMutants {
                 rivals("voters: restarted voters answer without looking for the others", RETURN)
                         .edit("strong/group/Admission.java", "return (hasWitness ||", "return (true ||"),
                 rivals("voters: the tail of an abandoned generation is dropped", RETURN)
-                        .edit("strong/wire/Fork.java", " && end.compareTo(position) <= 0", ""));
+                        .edit("strong/wire/Fork.java", " && end.compareTo(position) <= 0", ""),
+                recovery("voters: a forced generation always wins", "twoHistoriesWithWritesWaitForTheOperator")
+                        .edit(RULES, "if (one.isSplitFrom(other)) {", "if (false) {"),
+                recovery("voters: an expiry is a write", "theRecoveredSideStaysIfTheOtherWritesWereLongBefore")
+                        .edit("strong/state/Effects.java", "== RemovalCause.REMOVED", "!= null"),
+                recovery("voters: wall clocks are exact", "theOperatorIsAskedIfTheOtherWritesWereShortlyBefore")
+                        .edit("strong/wire/RecoveryPoint.java", " - DOUBT_MILLIS", ""),
+                recovery("voters: a restart forgets a choice", "aNodeThatMissesTheChoiceFollowsItLater")
+                        .edit("strong/state/StrongState.java", "history.write(out);", ""));
+    }
+
+    private static Mutant recovery(String name, String method) {
+        return Mutant.ofTest(name, "strong.sim.RecoveryScenario", method);
     }
 
     private static Mutant durable(String name, String method) {

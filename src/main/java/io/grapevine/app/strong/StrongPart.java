@@ -61,6 +61,7 @@ public final class StrongPart implements NodePart {
     private StrongService service;
     private StrongKeys keys;
     private StrongLinks links;
+    private AbandonedStates abandoned;
 
     /** The config of the last reload. */
     private volatile NodeConfig loaded;
@@ -162,7 +163,10 @@ public final class StrongPart implements NodePart {
                     new RedisAtomicKeys(core.keys(), shared), new RegisterImport(driver, service.atomic(), shared));
         }
         Path directory = config.disk() == null ? null : Path.of(config.disk().directory());
-        service.setArchive(new AbandonedStates(driver, config.cluster(), directory));
+        abandoned = new AbandonedStates(driver, config.cluster(), directory);
+        // Only the first look is needed while there are no files, and the disk works now.
+        var unused = abandoned.files();
+        service.setArchive(abandoned);
         if (!settings.prefixes().isEmpty() || directory != null && DiskSurvey.hasLog(directory, config.name())) {
             core.keys().owners().setKnown(prefixesKnown);
             service.firstState().thenAccept(prefixesKnown::complete);
@@ -219,6 +223,7 @@ public final class StrongPart implements NodePart {
                             + ", strong.evictionPolicy or strong.neverEvict and "
                             + core.deployment().howToReload()));
         }
+        examineAbandonedKeys(findings);
         StrongHealth health = keys.health();
         if (health == null) {
             return;
@@ -239,6 +244,24 @@ public final class StrongPart implements NodePart {
                             ? "Add volumes with the component 'disk', or disk.enabled of the chart. The manual has"
                                     + " the steps for a running cluster."
                             : "Set disk.directory, and restart one node at a time."));
+        }
+    }
+
+    private void examineAbandonedKeys(List<Finding> findings) {
+        String problem = "The node has given up a history of strong keys, which may have acknowledged writes. It is ";
+        String restore = "'grapevine restore FILE' brings back the keys that the cluster lacks.";
+        List<String> files = abandoned.files().stream().map(Path::toString).toList();
+        if (!files.isEmpty()) {
+            findings.add(finding(
+                    Check.KEYS_SET_ASIDE,
+                    problem + "in " + String.join(", ", files) + ".",
+                    restore + " Move or delete each file when you are done with it."));
+        }
+        if (abandoned.copyInMemory() != null) {
+            findings.add(finding(
+                    Check.KEYS_SET_ASIDE,
+                    problem + "in memory until the node stops.",
+                    "Save it from GET /v1/voters/abandoned on that node. " + restore));
         }
     }
 

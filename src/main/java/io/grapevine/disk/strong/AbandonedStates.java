@@ -43,6 +43,8 @@ public final class AbandonedStates implements Archive {
     private final Executor thread;
     private final String prefix;
     private volatile byte @Nullable [] copyInMemory;
+    /** Spares most callers a look at the directory, which would hang with the disk. */
+    private volatile boolean mayHaveFiles = true;
 
     /** @param directory null on a node without a disk */
     public AbandonedStates(NodeDriver driver, String cluster, @Nullable Path directory) {
@@ -68,10 +70,30 @@ public final class AbandonedStates implements Archive {
         return copyInMemory;
     }
 
+    /** The files that no operator has deleted yet, the oldest first. Blocks. */
+    public List<Path> files() {
+        if (directory == null || !mayHaveFiles) {
+            return List.of();
+        }
+        synchronized (this) {
+            try {
+                List<Path> files = numbers(directory).stream()
+                        .map(number -> directory.resolve(prefix + number))
+                        .toList();
+                mayHaveFiles = !files.isEmpty();
+                return files;
+            } catch (IOException e) {
+                // Snapshots report a directory that cannot be listed.
+                return List.of();
+            }
+        }
+    }
+
     private synchronized String store(List<StateScan.Chunk> chunks) {
         String noFile = "it has no disk.directory";
         try {
             if (directory != null) {
+                mayHaveFiles = true;
                 return "Its former state is set aside in " + writeFile(directory, chunks) + ", which can be restored like a backup";
             }
         } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -122,7 +122,8 @@ final class MemberRemoval {
         }
         if (strong.lacksLeader()) {
             throw conflict("strong keys have no leader, so " + name + " may have writes that the others lack."
-                    + " Start the missing nodes. Only if they are lost for good, run 'grapevine recover'");
+                    + " Ask the missing nodes first, because they may still serve, and start them if they are down."
+                    + " Only if they are lost for good, run 'grapevine recover'");
         }
         RosterReport roster = roster();
         if (roster.needsForce() && !isForced) {

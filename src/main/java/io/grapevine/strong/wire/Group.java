@@ -41,7 +41,7 @@ public record Group(long generation, long foundedMillis, Voter founder, long lin
         return recoveredGeneration == generation;
     }
 
-    /** Whether an operator has given the other group up in favor of this one, or of one of its predecessors. */
+    /** Whether this group, or one of its predecessors, comes from a later recovery than the other group. */
     public boolean supersedes(Group other) {
         return lineage == other.lineage && recoveredGeneration > other.recoveredGeneration;
     }

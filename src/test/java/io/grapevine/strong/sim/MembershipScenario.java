@@ -28,6 +28,28 @@ final class MembershipScenario {
 
     private static final String FIRST_KEY = "first";
 
+    // ---- recovery
+
+    @ParameterizedTest
+    @CsvSource({"HOSTS, 3", "HOSTS, 5", "PODS, 3"})
+    void theSurvivorsOfARecoveryRestartWithoutTheirSeeds(Layout layout, int size) {
+        withStrongKeys(layout, size, RecoveryEpisodes::restartAfterRecovery);
+    }
+
+    @Test
+    void aPodWhoseVolumeWasFullFoundsNoClusterAlone() {
+        withStrongKeys(Layout.PODS, 3, RecoveryEpisodes::startAloneAfterAFullVolume);
+    }
+
+    private static void withStrongKeys(Layout layout, int size, Consumer<RecoveryEpisodes> episode) {
+        simulate(layout, size, true, run -> {
+            List<Machine> servers = List.copyOf(run.deployment.cluster.machines);
+            servers.forEach(server -> server.prefixes = List.of(Workload.STRONG_PREFIX));
+            form(run);
+            episode.accept(new RecoveryEpisodes(run, servers));
+        });
+    }
+
     // ---- lost members
 
     @ParameterizedTest(name = "generated names: {0}")

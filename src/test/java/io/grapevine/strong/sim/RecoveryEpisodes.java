@@ -98,7 +98,7 @@ final class RecoveryEpisodes {
         run.stop(deployment.running());
         run.setVolumeFull(full, false);
         run.start(List.of(full));
-        run.pass(simulator.duration(25 * SECOND, 60 * SECOND));
+        run.pass(simulator.duration(35 * SECOND, 60 * SECOND));
         reunite();
         run.reads.clear();
     }

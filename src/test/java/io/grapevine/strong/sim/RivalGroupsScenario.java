@@ -181,6 +181,8 @@ final class RivalGroupsScenario {
             call(run, 1, "SET s:k tail");
             Object oldGroup = node(run, 1).replica().group();
             machines(run, 1, 2).forEach(run.faults::powerOff);
+            // So the tail is beyond doubt older than the recovery.
+            run.simulator.skippedNanos += 3_600 * SECOND;
             run.simulator.run(8 * SECOND);
             assertThat(node(run, 3).strong().recover(true).isRefused()).isFalse();
             assertThat(call(run, 3, "GET s:k")).contains("shared");
