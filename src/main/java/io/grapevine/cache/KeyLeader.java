@@ -57,6 +57,11 @@ public interface KeyLeader {
         return false;
     }
 
+    /** Adds to the text of an error why there is no leader, if there is none. It then takes the node's lock. */
+    default String withProblem(String error) {
+        return error;
+    }
+
     /** Whether this node has acknowledged a write to a strong key that its own copy may still lack. */
     default boolean lacksOwnWrite(byte[] address) {
         return false;

@@ -154,6 +154,12 @@ public final class StrongKeys implements KeyLeader, AtomicKeys.Holder {
     }
 
     @Override
+    public String withProblem(String error) {
+        StrongService present = service;
+        return present == null || present.hasLeader() ? error : error + ", because " + present.problem();
+    }
+
+    @Override
     public boolean lacksOwnWrite(byte[] address) {
         StrongService present = service;
         return present != null && isActive(address) && present.unapplied().includes(ByteKeyCache.keyOf(address));

@@ -167,9 +167,11 @@ public final class ConsistentRequests {
         Problem.answer(exchange, new BadRequestException(name, String.valueOf(reason.getMessage())));
     }
 
-    private static String whyLate(ConsistentRequest request, ConsistencyHeaders asked) {
+    private String whyLate(ConsistentRequest request, ConsistencyHeaders asked) {
         if (request.awaitsLeader()) {
-            return "the leader of the strong keys did not confirm this read in time; retry later, or ask another node";
+            return cache.owners().leader()
+                    .withProblem("the leader of the strong keys did not confirm this read in time")
+                    + "; retry later, or ask another node";
         } else if (asked.read() == null) {
             return "this node lacks something that the session has written or seen, and did not get it in time;"
                     + " retry, or ask another node";

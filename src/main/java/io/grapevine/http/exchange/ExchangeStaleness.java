@@ -109,7 +109,8 @@ public final class ExchangeStaleness {
             exchange.refuseWithReason(504, UNCONFIRMED_WRITE);
         } else {
             Staleness atStart = wait.atStart();
-            refuse(atStart.isStale() ? atStart.reason() : "no leader of the strong keys has confirmed this read");
+            refuse(atStart.isStale() ? atStart.reason() : exchange.loop().cache().owners().leader()
+                    .withProblem("no leader of the strong keys has confirmed this read"));
         }
     }
 

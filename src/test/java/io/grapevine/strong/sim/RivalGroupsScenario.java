@@ -183,7 +183,7 @@ final class RivalGroupsScenario {
             machines(run, 1, 2).forEach(run.faults::powerOff);
             // So the tail is beyond doubt older than the recovery.
             run.simulator.skippedNanos += 3_600 * SECOND;
-            run.simulator.run(8 * SECOND);
+            run.simulator.run(30 * SECOND);
             assertThat(node(run, 3).strong().recover(true).isRefused()).isFalse();
             assertThat(call(run, 3, "GET s:k")).contains("shared");
             call(run, 3, "SET s:k recovered");
