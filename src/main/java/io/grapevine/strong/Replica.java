@@ -183,8 +183,8 @@ public final class Replica implements LogOpener.Listener {
         Status.Details details = new Status.Details(settings.declaredNodes(), state.isWhole() && !isRecovering(), log.isDamaged() || hasWrongDisk(),
                 log.isRelaxed(), state.isEstablishedIn(group), isRetired, log.maxEntryBytes());
         return new Status(origin, self, settings.prefixes(), hasEntries, isLeaving, log.problem(), position(), log.durablePosition(), writeCount,
-                group != null && peers.hasSeenServing(group), role instanceof InGroup in ? view(in.affiliation()) : null, details,
-                state.history().with(lastWrite));
+                group != null && peers.hasSeenServing(group),
+                role instanceof InGroup in ? view(in.affiliation()) : null, details, state.history().with(lastWrite));
     }
 
     private Status.View view(Affiliation affiliation) {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
  * @param isPair whether the cluster has two nodes, of which each continues alone in a partition
  * @param isDurable whether acknowledged writes survive any crash of any nodes: each voter syncs its log first, and the quorum never shrinks by itself
  */
-public record StrongHealth(State state, String problem, int failureTolerance, List<VoterHealth> voters, long lagNanos, boolean isInConflict,
-        long contestedWriteCount, boolean isPair, boolean isDurable) {
+public record StrongHealth(State state, String problem, int failureTolerance, List<VoterHealth> voters, long lagNanos,
+        boolean isInConflict, long contestedWriteCount, boolean isPair, boolean isDurable) {
 
     public enum State {
         /** All voters are in step. A setup that tolerates no failure by design, such as a lone node, is healthy too. */

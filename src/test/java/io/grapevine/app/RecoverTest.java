@@ -126,7 +126,8 @@ final class RecoverTest {
                     .startsWith("503 ")
                     .contains("one on node-1 (recovered at ", "one on node-2, node-3 (about 1 write of its own"));
             soon().until(() -> call(cluster, "GET", "/v1/entries/session", "").equals("200 ada"));
-            assertThat(cluster.http(2).metric("grapevine_strong_conflict_writes")).isOne();
+            assertThat(cluster.http(2).metric("grapevine_strong_conflict_writes"))
+                    .isOne();
             assertThat(cluster.run(2, "recover"))
                     .contains("keeps the one on node-2, node-3", "sets aside one on node-1", "Nothing was changed");
 

@@ -146,7 +146,9 @@ final class RosterStoreTest {
         assertThat(open(directory).hasLostRoster()).as("it was alone").isFalse();
 
         assertThat(store.save(Rosters.ofSeats("node", "peer").encode())).isTrue();
-        assertThat(open(directory).hasLostRoster()).as("a peer has joined since").isTrue();
+        assertThat(open(directory).hasLostRoster())
+                .as("a peer has joined since")
+                .isTrue();
     }
 
     @Test

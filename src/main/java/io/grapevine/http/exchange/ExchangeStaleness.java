@@ -109,8 +109,14 @@ public final class ExchangeStaleness {
             exchange.refuseWithReason(504, UNCONFIRMED_WRITE);
         } else {
             Staleness atStart = wait.atStart();
-            refuse(atStart.isStale() ? atStart.reason() : exchange.loop().cache().owners().leader()
-                    .withProblem("no leader of the strong keys has confirmed this read"));
+            refuse(
+                    atStart.isStale()
+                            ? atStart.reason()
+                            : exchange.loop()
+                                    .cache()
+                                    .owners()
+                                    .leader()
+                                    .withProblem("no leader of the strong keys has confirmed this read"));
         }
     }
 

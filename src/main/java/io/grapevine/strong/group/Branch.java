@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param recovery the latest one; null if there was none, or no node knows it
  */
 public record Branch(
-        Group group, Position end, LastWrite lastWrite, long writeCount, @Nullable RecoveryPoint recovery) {
+        Group group,
+        Position end,
+        LastWrite lastWrite,
+        long writeCount,
+        @Nullable RecoveryPoint recovery) {
 
     /** @param members the reachable nodes in the group */
     static Branch of(Group group, List<Status> members, @Nullable Fork fork) {

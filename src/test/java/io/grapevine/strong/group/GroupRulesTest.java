@@ -140,7 +140,8 @@ final class GroupRulesTest {
         SortedMap<String, Presence> voters = new TreeMap<>();
         words.get(1).chars().forEach(letter -> voters.put("n" + (voters.size() + 1), Presence.values()["PAGD".indexOf(letter)]));
         Origin founder = new Origin(lineage, 10 * generation + (words.contains("twin") ? 5 : 0));
-        Group group = new Group(generation, 0, new Voter("n1", founder, 0, true), lineage, words.contains("forced") ? generation : 0);
+        Group group = new Group(generation, 0, new Voter("n1", founder, 0, true), lineage,
+                words.contains("forced") ? generation : 0);
         return new GroupReport(group, voters, List.of("n1"), words.contains("leader"), !words.contains("memory"), !words.contains("empty"), !words.contains("new"),
                 words.contains("running"), words.contains("alone"), branch(group, words));
     }

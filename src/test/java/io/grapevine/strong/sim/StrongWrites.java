@@ -34,7 +34,7 @@ final class StrongWrites {
     /** Writes a new key, or sometimes removes one. The client waits only briefly for its reply. */
     void write(Machine machine) {
         List<String> removable = promised.keySet().stream()
-                .filter(key -> promised.get(key) && at(machine).shows(key))
+                .filter(key -> promised.getOrDefault(key, false) && at(machine).shows(key))
                 .toList();
         boolean removes = !removable.isEmpty() && simulator.chance(0.3);
         String key = removes ? simulator.pick(removable) : Workload.STRONG_PREFIX + ++keyCount;
@@ -52,9 +52,10 @@ final class StrongWrites {
     /** The operator continues with what these nodes have. */
     void onContinuedWith(List<Machine> survivors) {
         // A survivor that lags still shows a removed key, and one that is ahead has the removal.
-        promised.entrySet().removeIf(write -> write.getValue()
-                ? survivors.stream().noneMatch(one -> at(one).shows(write.getKey()))
-                : survivors.stream().anyMatch(one -> at(one).shows(write.getKey())));
+        promised.entrySet()
+                .removeIf(write -> write.getValue()
+                        ? survivors.stream().noneMatch(one -> at(one).shows(write.getKey()))
+                        : survivors.stream().anyMatch(one -> at(one).shows(write.getKey())));
     }
 
     /** The reply to a read, which may be an error. */
