@@ -112,7 +112,7 @@ final class RecoverTest {
             writeAndLock(cluster);
             cluster.crash(2);
             cluster.crash(3);
-            recover(cluster);
+            soon().until(() -> cluster.run(1, "recover", "--confirm").contains("Given up: node-2, node-3"));
             assertThat(call(cluster, "PUT", "/v1/entries/s:owner", "recovered")).startsWith("20");
             cluster.stop(1);
             cluster.start(2, NodeClock.ofSystem());

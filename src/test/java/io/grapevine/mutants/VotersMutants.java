@@ -37,7 +37,7 @@ final class VotersMutants {
                         .edit("strong/group/Admission.java", "return (hasWitness ||", "return (true ||"),
                 rivals("voters: the tail of an abandoned generation is dropped", RETURN)
                         .edit("strong/wire/Fork.java", " && end.compareTo(position) <= 0", ""),
-                recovery("voters: a forced generation always wins", "twoHistoriesWithWritesWaitForTheOperator")
+                recovery("voters: a forced generation always wins", "aRemovalIsAWriteAndTheConflictOutlastsRestarts")
                         .edit(RULES, "if (one.isSplitFrom(other)) {", "if (false) {"),
                 recovery("voters: an expiry is a write", "theRecoveredSideStaysIfTheOtherWritesWereLongBefore")
                         .edit("strong/state/Effects.java", "== RemovalCause.REMOVED", "!= null"),
