@@ -21,7 +21,9 @@ final class RetryMutants {
                 scenario("a transfer of the state lacks the keys", "aKeyOutlivesEveryNodeThatHasSeenItsWrite")
                         .edit("strong/state/StrongState.java", "idempotency.read(in, now.nanos());", ""),
                 scenario("a snapshot lacks the keys", "aKeyOutlivesARestartFromSnapshots")
-                        .edit("strong/state/StrongState.java", "idempotency.write(out.flag(tellsVoters));",
+                        .edit(
+                                "strong/state/StrongState.java",
+                                "idempotency.write(out.flag(tellsVoters));",
                                 "(withReplies ? idempotency : new IdempotencyTable(1)).write(out.flag(tellsVoters));"),
                 scenario("a request that has waited is not checked again", "attemptsThatWaitForATurnRunOnce")
                         .edit("strong/leader/AtomicServer.java", "if (!execution.admit()) {", "if (now == null) {"));
