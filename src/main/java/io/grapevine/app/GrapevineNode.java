@@ -267,7 +267,8 @@ public final class GrapevineNode {
     private void onLoadFailed(Throwable failure) {
         if (Throwables.getRootCause(failure) instanceof HeapGuard.ExhaustedException exhausted) {
             refusalStatus = ExitCodes.REFUSED;
-            refuse(exhausted.getMessage() + ". The files are unchanged. " + MemoryShares.advise(exhausted.entryBytes()));
+            refuse(exhausted.getMessage() + ". The files are unchanged. "
+                    + MemoryShares.advise(exhausted.entryBytes()));
         } else {
             refuse("the snapshot could not be loaded: " + Reason.of(failure));
         }

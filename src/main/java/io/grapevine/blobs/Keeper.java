@@ -13,7 +13,8 @@ import io.grapevine.base.Origin;
  * @param self whether it is this node
  * @param isOnStandby whether it is out of service because it is slow
  */
-record Keeper(String name, Origin origin, Address address, String zone, boolean ready, boolean self, boolean isOnStandby) {
+record Keeper(String name, Origin origin, Address address, String zone, boolean ready, boolean self,
+        boolean isOnStandby) {
 
     Keeper(String name, Origin origin, Address address, String zone, boolean ready, boolean self) {
         this(name, origin, address, zone, ready, self, false);

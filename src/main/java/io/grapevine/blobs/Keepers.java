@@ -31,8 +31,8 @@ final class Keepers {
             if (here && traits != null && member.can(MemberTraits.BLOBS)) {
                 boolean ready = self ? view.readiness().ready() || !view.connected() : member.ready() && member.state() == MemberState.ALIVE;
                 String zone = traits.zone();
-                keepers.add(new Keeper(member.name(), member.origin(), member.gossip(), zone == null ? "" : zone, ready, self,
-                        member.can(MemberTraits.OUT_OF_SERVICE)));
+                keepers.add(new Keeper(member.name(), member.origin(), member.gossip(), zone == null ? "" : zone,
+                        ready, self, member.can(MemberTraits.OUT_OF_SERVICE)));
             }
         }
         return keepers;

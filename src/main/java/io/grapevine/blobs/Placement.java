@@ -38,7 +38,8 @@ final class Placement {
     private boolean survivesLossOfZone(byte[] key, List<Keeper> members) {
         Shape shape = Shape.of(members.size());
         Map<String, Integer> perZone = new LinkedHashMap<>();
-        order(key, members).subList(0, shape.columns()).forEach(holder -> perZone.merge(holder.zone(), 1, Integer::sum));
+        order(key, members).subList(0, shape.columns())
+                .forEach(holder -> perZone.merge(holder.zone(), 1, Integer::sum));
         return perZone.values().stream().allMatch(count -> count <= shape.parity());
     }
 

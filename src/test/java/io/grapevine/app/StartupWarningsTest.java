@@ -28,7 +28,8 @@ final class StartupWarningsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "standby, 6379, mark, true", "standby, 6379, refuse, false", "standby, null, mark, false", "stay, 6379, mark, false"
+        "standby, 6379, mark, true", "standby, 6379, refuse, false",
+        "standby, null, mark, false", "stay, 6379, mark, false"
     })
     void saysWhenARedisPortTurnsStandbyOff(String whenSlow, String port, String whenStale, boolean warns)
             throws Exception {

@@ -68,7 +68,7 @@ final class ChartTest {
         Manifests chart = Chart.render("grapevine", "--set=regions=true");
         assertThat(chart.pod().variables())
                 .isEqualTo(new Manifests(Kustomization.documents(built)).pod().variables())
-                .hasEntrySatisfying("POD_REGION", region -> assertThat(region.at("/valueFrom/fieldRef/fieldPath").asText())
+                .hasEntrySatisfying("POD_REGION", it -> assertThat(it.at("/valueFrom/fieldRef/fieldPath").asText())
                         .isEqualTo("metadata.labels['topology.kubernetes.io/region']"));
     }
 
