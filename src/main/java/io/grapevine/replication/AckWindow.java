@@ -25,6 +25,8 @@ public final class AckWindow {
     private static final int MIN_BYTES = 64 * CHANGE_BYTES;
     /** More than the congestion window lets a node send in one round trip, so that a distant peer is kept busy. */
     private static final int DISTANT_BYTES = 512 * CHANGE_BYTES;
+    /** What the connection to a peer carries of long values in one round trip. */
+    private static final int STREAM_BYTES = 1_024 * CHANGE_BYTES;
     /** Also enough for long values to fill the connections to the peers. */
     private static final int MAX_BYTES = 4_096 * CHANGE_BYTES;
     /** Half the time after which a writer gives notice of a late peer. */
@@ -79,13 +81,18 @@ public final class AckWindow {
         return usedBytes >= limitBytes;
     }
 
+    /** Whether writes take long although no others are before them. */
+    boolean hasDistantPeer() {
+        return isDistance(baseNanos);
+    }
+
     private void removeDone(Now now) {
         while (!shares.isEmpty() && shares.element().reply.isDone()) {
             Share done = shares.remove();
             long tookNanos = now.nanos() - done.sinceNanos;
             boolean hadNoQueue = done.earlierBytes < MIN_BYTES && done.bytes <= 2 * MIN_BYTES;
             baseNanos = Math.min(tookNanos, hadNoQueue && limitBytes == MIN_BYTES ? MAX_BASE_NANOS : baseNanos);
-            if (done.earlierBytes == 0 && done.bytes <= MIN_BYTES / 4 && isDistance(tookNanos)) {
+            if (done.earlierBytes + done.bytes <= MIN_BYTES / 4 && isDistance(tookNanos)) {
                 // To double the window once in each round trip would take seconds.
                 limitBytes = Math.max(limitBytes, DISTANT_BYTES);
                 baseNanos = tookNanos;
@@ -101,7 +108,7 @@ public final class AckWindow {
         }
     }
 
-    /** Whether this time of a lone, short write means a long link. */
+    /** Whether this time of a write under a light load means a long link. */
     private static boolean isDistance(long tookNanos) {
         return tookNanos > 3 * QUICK_NANOS && tookNanos <= MAX_BASE_NANOS;
     }
@@ -114,6 +121,6 @@ public final class AckWindow {
             return DISTANT_BYTES;
         }
         // On a long link, a write that just misses the windows of the transport takes a second round trip.
-        return tookNanos <= 2 * baseNanos + QUICK_NANOS ? Math.min(limitBytes, DISTANT_BYTES) : MIN_BYTES;
+        return tookNanos <= 2 * baseNanos + QUICK_NANOS ? Math.min(limitBytes, STREAM_BYTES) : MIN_BYTES;
     }
 }

@@ -122,6 +122,8 @@ import org.jspecify.annotations.Nullable;
  * {@link #pollOutgoing}, {@link #pollStream}, {@link #pollEvent}.
  */
 public final class Replication {
+    /** How much larger the stream windows of a small heap are while writes wait for a distant peer. */
+    private static final int DISTANT_SHARE_FACTOR = 6;
 
     /** The least time between two exchanges with a peer for the sake of a lease. */
     private static final long CATCH_UP_PAUSE_NANOS = 50_000_000L;
@@ -270,7 +272,9 @@ public final class Replication {
     }
 
     private long streamWindowBytes() {
-        return StreamWindow.limitBytes(settings.maxBytes(), bufferShare, peerTable.size());
+        // On a long link, the frames in flight are in the network and not in this node's buffers.
+        double share = writes.window().hasDistantPeer() ? Math.min(1, DISTANT_SHARE_FACTOR * bufferShare) : bufferShare;
+        return StreamWindow.limitBytes(settings.maxBytes(), share, peerTable.size());
     }
 
     private List<Dots> deadElsewhere() {

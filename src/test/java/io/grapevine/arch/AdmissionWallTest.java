@@ -45,7 +45,13 @@ class AdmissionWallTest {
     @Test
     void noHandlerAsksForItsAdmissionOrChecksADeadline() {
         assertThat(callersOf(HttpExchange.class, "admission"))
-                .containsOnly("RequestDispatcher", "BodyReader", "ExchangeMemory", "StrongRead", "ConsistentRequests");
+                .containsOnly(
+                        "RequestDispatcher",
+                        "BodyReader",
+                        "ExchangeMemory",
+                        "StrongRead",
+                        "ConsistentRequests",
+                        "SyncToken");
         assertThat(accessesTo(ByteKeyCache.class, "checkDeadline")
                         .map(JavaAccess::getOriginOwner)
                         .filter(type -> List.of("http", "redis").contains(Classes.layer(type)))

@@ -49,8 +49,8 @@ final class AckWindowTest {
     @Test
     void distanceIsNoOverload() {
         assertThat(sizes(8, 300)).containsExactly(64, 128, 256, 512, 1_024, 2_048, 4_096, 4_096);
-        assertThat(sizes(3, 600)).containsExactly(4_096, 512, 512);
-        assertThat(sizes(3, 800)).containsExactly(512, 64, 64);
+        assertThat(sizes(3, 600)).containsExactly(4_096, 1_024, 1_024);
+        assertThat(sizes(3, 800)).containsExactly(1_024, 64, 64);
     }
 
     @Test

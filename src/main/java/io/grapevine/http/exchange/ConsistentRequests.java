@@ -286,9 +286,11 @@ public final class ConsistentRequests {
                 if (exchange.isClosed()) {
                     return;
                 }
-                pending.entrySet().removeIf(each -> tryRun(each.getKey(), each.getValue()));
-                goesOn = !pending.isEmpty() && waitingCount <= MAX_WAITING && cache.nanos() - untilNanos < 0;
+                boolean isAbandoned = exchange.admission().isAbandoned();
+                pending.entrySet().removeIf(each -> !isAbandoned && tryRun(each.getKey(), each.getValue()));
+                goesOn = !isAbandoned && !pending.isEmpty() && waitingCount <= MAX_WAITING && cache.nanos() - untilNanos < 0;
                 if (goesOn) {
+                    exchange.admission().onWaitBegun();
                     long millis = Math.max(1, whole.pauseNanos() / 1_000_000);
                     loop.vertx().setTimer(millis, timer -> exchange.runGuarded(this::poll));
                     return;

@@ -80,13 +80,22 @@ public final class ExchangeAdmission extends PendingRequest {
     }
 
     /** Refuses a write that is polling for its session, if that is due by now. */
-    void checkWaitingWrite() {
+    public void checkWaitingWrite() {
         if (RouteUses.declared(exchange).writes() && !exchange.isClosed()) {
             try {
                 refuseIfDue(admission().admitWithoutWait(this));
             } catch (RefusedAttemptException late) {
                 exchange.fail(late);
             }
+        }
+    }
+
+    /** Whether the rest of a batch must not run, because its client has given up while it polled for its session. */
+    boolean isAbandoned() {
+        try {
+            return admission().admitWithoutWait(this) == Decision.REFUSE_ABANDONED;
+        } catch (RefusedAttemptException reportedByEachItem) {
+            return false;
         }
     }
 

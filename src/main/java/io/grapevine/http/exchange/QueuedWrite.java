@@ -50,6 +50,9 @@ final class QueuedWrite implements BatchedWrite {
     /** Keeps a failure to itself: it may have changed something, so it must not run again. */
     @Override
     public void execute(WriteBatch batch) {
+        if (isReset()) {
+            return;
+        }
         try {
             result = batch.tryApply(write);
         } catch (RuntimeException | Error e) {
@@ -57,11 +60,16 @@ final class QueuedWrite implements BatchedWrite {
         }
     }
 
+    /** A reset arrives together with its request if both have waited in the socket of a throttled connection. */
+    private boolean isReset() {
+        return exchange.isHttp2() && exchange.isClosed();
+    }
+
     /** Continues the exchange after the batch. */
     void answer() {
         WriteResult done = result;
         Throwable failed = failure;
-        if (done == null && failed == null) {
+        if (done == null && failed == null && !isReset()) {
             // An earlier write has ended the batch, or the key has become strong.
             executor.execute(() -> {
                 exchange.runGuarded(() -> exchange.write(write, then));

@@ -37,6 +37,8 @@ final class ClusterJson {
     static byte[] of(ClusterView view, Map<Origin, Long> roundTripNanos, Map<Origin, Long> goneNanos,
             NodeStatus status, long nanos, boolean syncsWrites, boolean refusesWhenStale, RosterReport roster,
             List<String> slowNames, Collection<JsonText.Content> fieldsOfParts) {
+        // Inside the generator, a second one could not use the recycled buffers of this thread.
+        String rosterJson = RosterJson.of(roster).encode();
         // The generator hands a small view over in one piece, so a buffer that starts empty gets its exact size.
         return JsonText.write(0, json -> {
             json.writeStartObject();
@@ -68,7 +70,7 @@ final class ClusterJson {
             json.writeEndObject();
             writeQueues(json, view);
             json.writeFieldName("roster");
-            json.writeRawValue(RosterJson.of(roster).encode());
+            json.writeRawValue(rosterJson);
             for (JsonText.Content field : fieldsOfParts) {
                 field.writeTo(json);
             }

@@ -73,7 +73,18 @@ final class SyncToken {
         } else if (exchange.isClosed()) {
             request.end();
         } else {
-            loop.vertx().setTimer(Math.max(1, request.pauseNanos() / 1_000_000), timer -> exchange.runGuarded(() -> whenFresh(commands)));
+            exchange.admission().onWaitBegun();
+            loop.vertx().setTimer(Math.max(1, request.pauseNanos() / 1_000_000),
+                    timer -> exchange.runGuarded(() -> afterWait(commands)));
+        }
+    }
+
+    private void afterWait(Runnable commands) {
+        exchange.admission().checkWaitingWrite();
+        if (exchange.isClosed()) {
+            request.end();
+        } else {
+            whenFresh(commands);
         }
     }
 

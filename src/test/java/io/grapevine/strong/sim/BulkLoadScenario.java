@@ -51,7 +51,7 @@ final class BulkLoadScenario {
     void aPutThatItsClientHasGivenUpDoesNotUndoALogout() {
         holds(TestSize.seed(1), simulator -> {
             try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
-                deployment.cluster.network.setLatency(8 * MILLI);
+                deployment.cluster.network.setLatency(20 * MILLI);
                 FreshnessOperator run = new FreshnessOperator(deployment);
                 run.clients.policy = Policy.HTTP_REFUSE;
                 run.clients.givesUp = true;

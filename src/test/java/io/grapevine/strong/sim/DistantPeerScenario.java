@@ -41,14 +41,24 @@ final class DistantPeerScenario {
     @ParameterizedTest
     @ValueSource(ints = {100, 4_000, 20_000})
     void noneOfThreeHundredBusyClientsWaitsMoreThanTwoSeconds(int valueBytes) {
-        withDistantPeer(run -> {
-            for (int client = 0; client < CLIENTS; client++) {
-                writeAgainAndAgain(run, "client" + client, valueBytes);
-            }
-            run.await("the writes do not end", () -> durations.size() == WRITES + CLIENTS - 1);
+        withDistantPeer(run -> writeWithAllClients(run, valueBytes));
+    }
 
-            assertThat(durations).allMatch(nanos -> nanos < 2 * SECOND);
+    @Test
+    void thatAlsoHoldsWithTheBuffersOfTheSmallestPod() {
+        withDistantPeer(run -> {
+            run.process(0).driver().run((node, now) -> node.replication().shrinkBuffers(0.16));
+            writeWithAllClients(run, 20_000);
         });
+    }
+
+    private void writeWithAllClients(FreshnessOperator run, int valueBytes) {
+        for (int client = 0; client < CLIENTS; client++) {
+            writeAgainAndAgain(run, "client" + client, valueBytes);
+        }
+        run.await("the writes do not end", () -> durations.size() == WRITES + CLIENTS - 1);
+
+        assertThat(durations).allMatch(nanos -> nanos < 2 * SECOND);
     }
 
     private static void withDistantPeer(Consumer<FreshnessOperator> steps) {
@@ -57,7 +67,13 @@ final class DistantPeerScenario {
                 FreshnessOperator run = new FreshnessOperator(deployment);
                 run.clients.run(SECOND);
                 new SlowFaults(deployment).delay(run.machine(2), 300 * MILLI);
-                run.clients.read(5 * SECOND);
+                run.clients.read(3 * SECOND);
+                // A burst from idle would go in datagrams, and skip the peer.
+                for (int i = 0; i < 25; i++) {
+                    run.clients.write(run.process(0), "plain-0", FreshnessJudge.Kind.PUT, 0);
+                    run.clients.readEverywhere("plain-0");
+                    simulator.run(200 * MILLI);
+                }
                 steps.accept(run);
             }
         });

@@ -155,7 +155,15 @@ final class FreshnessClients {
             first.repliedNanos = simulator.nanos();
             NodeProcess other = simulator.pick(others);
             Write retry = judge.follow(key, first, Kind.PUT, other, simulator.nanos());
-            send(other, key, retry, 0, () -> write(other, key, Kind.DELETE, 0));
+            send(other, key, retry, 0, () -> simulator.after(FreshnessJudge.SKEW_NANOS, () -> logOut(key)));
+        }
+    }
+
+    /** So long after the first attempt, the clocks cannot excuse a session that comes back. */
+    private void logOut(String key) {
+        List<NodeProcess> nodes = targets();
+        if (!nodes.isEmpty()) {
+            write(simulator.pick(nodes), key, Kind.DELETE, 0);
         }
     }
 

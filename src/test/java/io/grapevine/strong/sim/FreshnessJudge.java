@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class FreshnessJudge {
 
     /** More than the clocks differ. They alone order a marked write and a later one. */
-    private static final long SKEW_NANOS = SECOND;
+    static final long SKEW_NANOS = SECOND;
 
     enum Kind {
         /** Replaces the value with its number. */

@@ -60,19 +60,19 @@ final class FreshnessLaws {
     /** With this seed, a touch ends a late put on its own node only, and a removal by prefix follows there. */
     @Test
     void aRemovalByPrefixReachesTheKeysThatHaveJustExpiredAtItsNode() {
-        holds(1_076, FreshnessOperator::run);
+        holds(1_076, FreshnessOperator::runWithPatientClients);
     }
 
     /** With this seed, an exchange brings an expired put before the fetch that its touch has begun. */
     @Test
     void aTouchEndsTheOlderValueHoweverItsEntryArrives() {
-        holds(2_052, FreshnessOperator::run);
+        holds(2_052, FreshnessOperator::runWithPatientClients);
     }
 
     /** With this seed, a node hears by an exchange that a copy has died, and then removes another prefix. */
     @Test
     void aRemovalByPrefixDoesNotPassOnTheDeathOfAnOverwrittenVersion() {
-        holds(2_062, FreshnessOperator::run);
+        holds(2_062, FreshnessOperator::runWithPatientClients);
     }
 
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */

@@ -36,13 +36,22 @@ final class FreshnessOperator {
 
     /** @throws Violation if an unmarked answer is old, or a healthy cluster marks one */
     static void run(Simulator simulator) {
+        run(simulator, true);
+    }
+
+    /** For the seeds of regression tests that were found with {@code mark}, and with clients that never give up. */
+    static void runWithPatientClients(Simulator simulator) {
+        run(simulator, false);
+    }
+
+    private static void run(Simulator simulator, boolean variesClients) {
         Layout layout = simulator.chance(0.5) ? Layout.HOSTS : Layout.PODS;
         int size = simulator.pick(List.of(3, 3, 3, 4, 5));
         try (Deployment deployment = new Deployment(simulator, layout, size, simulator.chance(0.3))) {
             FreshnessOperator operator = new FreshnessOperator(deployment);
             operator.clients.removesInAllWays = true;
-            operator.clients.givesUp = true;
-            operator.clients.policy = simulator.chance(0.5) ? Policy.HTTP_REFUSE : Policy.HTTP_MARK;
+            operator.clients.givesUp = variesClients;
+            operator.clients.policy = variesClients && simulator.chance(0.5) ? Policy.HTTP_REFUSE : Policy.HTTP_MARK;
             operator.clients.optionShare = simulator.pick(List.of(0.1, 0.3, 0.5));
             if (simulator.chance(0.3)) {
                 operator.clients.idle.add(simulator.pick(deployment.running()));
