@@ -22,6 +22,7 @@ import redis.clients.jedis.params.SetParams;
 @Command(name = "disk", description = "Disk writes, loss and start time of a node, beside Redis with everysec.")
 final class DiskCommand extends Comparison {
 
+    private static final String REDIS = "Redis, `appendfsync everysec`";
     private static final int MIN_SESSIONS = 30_000;
     private static final int MAX_SESSIONS = 2_000_000;
     /** Completed by 12 digits, as redis-benchmark writes them. */
@@ -40,13 +41,13 @@ final class DiskCommand extends Comparison {
     @Option(names = "--sessions", defaultValue = "1500000", description = "How many sessions a server holds.")
     private int sessions;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "How often each cell is measured.")
+    @Option(names = "--rounds", defaultValue = "3", description = "How often each time is measured.")
     private int rounds;
 
     @Option(names = "--seconds", defaultValue = "70", description = "For how long one change a second is measured.")
     private int seconds;
 
-    @Option(names = "--requests", defaultValue = "3000000", description = "The writes that measure a throughput.")
+    @Option(names = "--requests", defaultValue = "2000000", description = "The writes that measure a throughput.")
     private int requests;
 
     @Option(names = "--directory", defaultValue = "target", description = "Where the files go. Its disk is measured.")
@@ -58,29 +59,32 @@ final class DiskCommand extends Comparison {
     @Override
     void measure(ObjectNode document, Results results) throws IOException {
         checkOptions();
+        // The bytes take most of the time, and hardly vary.
+        long ownCycleWrites = countBytes(GrapevineCopies.NAME, jar);
+        long redisCycleWrites = countBytes(REDIS, null);
         for (int round = 0; round < rounds; round++) {
-            measure(GrapevineCopies.NAME, jar);
-            measure("Redis, `appendfsync everysec`", null);
+            measureTimes(GrapevineCopies.NAME, jar, ownCycleWrites);
+            measureTimes(REDIS, null, redisCycleWrites);
         }
         String version = Shell.run("redis-server", "--version").replaceFirst("(?s).* v=(\\S+).*", "$1");
         table.finish(
                 document,
                 String.format(
                         Locale.ROOT,
-                        "One server with %,d sessions of %d bytes, on %s. Redis %s.",
+                        "One server with %,d sessions of %d bytes, on %s. Redis %s. Bytes are counted once.",
                         sessions,
                         CHANGE_BYTES,
                         Files.getFileStore(directory).type(),
                         version));
     }
 
-    private void measure(String column, @Nullable Path build) throws IOException {
+    /** Returns how many writes cause a rewrite. */
+    private long countBytes(String column, @Nullable Path build) throws IOException {
         try (Scratch scratch = Scratch.below(directory);
                 DiskServer server = new DiskServer(build, scratch.path(), true)) {
             server.start();
             fill(server);
             table.add("GB written in a day, at one change a second", column, dailyGigabytes(server, build != null));
-            table.add("seconds of changes that `kill -9` loses", column, lostSeconds(server));
 
             server.rewrite();
             long count = server.rewriteCount();
@@ -88,8 +92,17 @@ final class DiskCommand extends Comparison {
             long writes = writeAtRate(server, BUSY_RATE, done -> done % 100 != 0 || server.rewriteCount() == count);
             double ratio = (server.writtenBytes() - bytes) / (double) (writes * CHANGE_BYTES);
             table.add("bytes written ÷ bytes changed, at 1,000 writes a second", column, ratio);
+            return writes;
+        }
+    }
 
-            measureStarts(column, server, writes);
+    private void measureTimes(String column, @Nullable Path build, long cycleWrites) throws IOException {
+        try (Scratch scratch = Scratch.below(directory);
+                DiskServer server = new DiskServer(build, scratch.path(), true)) {
+            server.start();
+            fill(server);
+            table.add("seconds of changes that `kill -9` loses", column, lostSeconds(server));
+            measureStarts(column, server, cycleWrites);
             table.add("writes a second with a disk ÷ without", column, throughputRatio(server, build, scratch));
         }
     }
