@@ -24,7 +24,7 @@ final class HoldingsCheck implements Consumer<Node> {
             "Absences.since", "AddressBook.seats", "Roster.rows", "Roster.seated", "RosterGossip.unmerged",
             "SeatPlanner.goneSinceNanos", "SeatPlanner.readySinceNanos",
             "ExpiryHorizon.numbers", "ExpiryRounds.pending", "TouchHandover.transfers", "OpenRequest.awaited",
-            "RepairBacklog.byPeer", "Reformation.lostNames",
+            "RepairBacklog.byPeer", "Reformation.lostNames", "MajorityRead.witnesses",
             "ActivePeers.kept", "ActivePeers.scheduled", "ActivePeers.unacknowledged", "CatchUp.ahead",
             "ReplyWaits.unlisted", "Resync.agreedNanos", "Resync.brokenOffBefore",
             "Grantor.holders", "Grants.byName", "Holder.current", "Holder.permitted", "LeaseGroup.peers",
