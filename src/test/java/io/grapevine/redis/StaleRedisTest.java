@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Redis clients see of a node with {@code redis.whenStale: refuse} that is cut off. */
 @Slow
@@ -48,12 +50,10 @@ final class StaleRedisTest {
                 String reply = run(port, "DEL session");
                 assertThat(reply).startsWith(cluster.node(0).cache().get("session") == null ? "closed" : "-NOREPLICAS");
 
-                try (RespClient refused = new RespClient(port)) {
-                    soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
-                    assertThat(refused.run("SET other 1")).isEqualTo("-NOREPLICAS Not enough good replicas to write.");
-                    assertThat(refused.isClosed()).isTrue();
-                }
+                soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
                 soon().until(() -> !run(sentinelPort, local).contains("\"" + port + "\""));
+                // The failover itself closes the connections that are open at that moment.
+                soon().until(() -> isRefusedAndClosed(port, "SET other 1"));
                 assertThat(subscriber.run("PING")).contains("pong");
             }
             assertThat(cluster.node(0).cache().get("other")).isNull();
@@ -61,6 +61,42 @@ final class StaleRedisTest {
             network.heal();
             soon().until(() -> run(port, "SET other 1").equals("+OK"));
             soon().until(() -> run(sentinelPort, local).contains("\"" + port + "\""));
+        }
+    }
+
+    /** These commands run partly at the leader or at a source, and partly on merged keys. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCommandIsRefusedIfAnyPartOfItUsesMergedKeys(boolean hasSource) throws IOException {
+        List<Integer> ports = Ports.free(7);
+        List<Integer> advertised = ports.subList(3, 6);
+        try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
+                Cluster cluster = Cluster.empty(3)) {
+            for (int index : List.of(0, 1, 2)) {
+                cluster.start(config -> {
+                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
+                    config.withRedis().redis().put("whenStale", "refuse");
+                    if (hasSource) {
+                        config.source("s:").put("http", "http://127.0.0.1:" + ports.get(6) + "/{key}");
+                    } else {
+                        config.strong().putArray("keys").add("s:");
+                    }
+                    return config.gossipPort(ports.get(index)).seeds(advertised);
+                });
+            }
+            cluster.awaitReady();
+            int port = cluster.node(0).redis().port();
+            soon().until(() -> run(port, "SET session ada").equals("+OK"));
+            network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
+            soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
+
+            assertThat(run(port, "FLUSHALL")).startsWith("-NOREPLICAS");
+            assertThat(run(port, "FLUSHDB")).startsWith("-NOREPLICAS");
+            if (hasSource) {
+                assertThat(run(port, "DEL s:1 session")).startsWith("-NOREPLICAS");
+                assertThat(run(port, "MGET s:1 session")).startsWith("-MASTERDOWN");
+            }
+            assertThat(cluster.node(0).cache().get("session")).isNotNull();
         }
     }
 
@@ -80,6 +116,15 @@ final class StaleRedisTest {
                         .redis()
                         .whenStale())
                 .isEqualTo(WhenStale.MARK);
+    }
+
+    private static boolean isRefusedAndClosed(int port, String command) {
+        try (RespClient client = new RespClient(port)) {
+            assertThat(client.run(command)).isEqualTo("-NOREPLICAS Not enough good replicas to write.");
+            return client.isClosed();
+        } catch (IOException closedBeforeTheReply) {
+            return false;
+        }
     }
 
     private static String run(int port, String command) {

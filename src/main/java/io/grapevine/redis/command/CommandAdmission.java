@@ -111,7 +111,7 @@ public abstract class CommandAdmission extends PendingRequest {
     /**
      * Returns false if the command has to {@linkplain #afterWait wait}, and throws its refusal.
      *
-     * @param runsHere false if the leader of the strong keys or an upstream server answers
+     * @param runsHere false if the leader of the strong keys or an upstream server does all of it
      */
     final boolean admit(Request next, boolean runsHere) throws CommandException {
         request = next;

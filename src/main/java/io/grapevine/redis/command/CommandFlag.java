@@ -74,6 +74,8 @@ public enum CommandFlag {
     BY_HASH,
     /** It names a function of a library. */
     CALLS_FUNCTION,
+    /** It changes the libraries of functions, which replicate like merged keys. */
+    CHANGES_LIBRARIES,
     /** Its script may only read. */
     READ_ONLY,
 

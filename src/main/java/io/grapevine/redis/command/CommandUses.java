@@ -25,7 +25,9 @@ final class CommandUses {
     }
 
     private static KeyUse declared(Command command) {
-        if (!command.usesEntries()) {
+        if (command.has(CommandFlag.CHANGES_LIBRARIES)) {
+            return KeyUse.WRITE;
+        } else if (!command.usesEntries()) {
             return KeyUse.NONE;
         }
         return command.mayWrite() ? KeyUse.WRITE : KeyUse.READ;

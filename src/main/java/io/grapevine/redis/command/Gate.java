@@ -174,7 +174,7 @@ public final class Gate {
             if (elsewhere == null) {
                 checkLoaded(command);
             }
-        } else if (!admission.admit(request, elsewhere == null)) {
+        } else if (!admission.admit(request, elsewhere == null || places().alsoUsesMergedKeys(command, request))) {
             return admission.afterWait((same, kept, into) -> route(same, command, kept).run(same, kept, into));
         }
         if (elsewhere != null) {

@@ -11,6 +11,11 @@ public interface Places {
     /** What runs a command whose keys live elsewhere; null if they live here. */
     @Nullable Handler handler(Client client, Command command, Request request) throws CommandException;
 
+    /** Whether a command that has such a {@link #handler} also uses merged keys of this node. */
+    default boolean alsoUsesMergedKeys(Command command, Request request) {
+        return false;
+    }
+
     /** Throws the error for a command that cannot be part of a transaction because of its keys. Returns whether they live here. */
     boolean checkInTransaction(Client client, Command command, Request request) throws CommandException;
 

@@ -3,6 +3,7 @@ package io.grapevine.redis.places;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Gate;
 import io.grapevine.redis.command.Loading;
@@ -34,6 +35,11 @@ public final class KeyPlaces implements Places {
     public @Nullable Handler handler(Client client, Command command, Request request) throws CommandException {
         Handler atLeader = strong.handler(client, command, request);
         return atLeader != null ? atLeader : ofSources(client, command, request);
+    }
+
+    @Override
+    public boolean alsoUsesMergedKeys(Command command, Request request) {
+        return command.has(CommandFlag.FLUSHES) || sources != null && sources.concernsPartly(request, command);
     }
 
     private @Nullable Handler ofSources(Client client, Command command, Request request) throws CommandException {

@@ -105,6 +105,20 @@ final class SourceCommands {
         return isStored(request, command);
     }
 
+    /** Whether a command {@link #concerns} a source, and also keys that belong to none. */
+    boolean concernsPartly(Request request, Command command) {
+        Keys keys = KeyPositions.keys(command);
+        if (keys == Keys.NONE) {
+            return keyspace.listsBothKinds(request, command);
+        }
+        for (int i = keys.next(request, 0); i > 0; i = keys.next(request, i)) {
+            if (request.prefix(i, prefixes) == KeyPrefixes.NONE) {
+                return concerns(request, command);
+            }
+        }
+        return false;
+    }
+
     /** Throws the error for a command of a script. */
     void checkInScript(Request request, Command command) throws CommandException {
         if (concerns(request, command)) {

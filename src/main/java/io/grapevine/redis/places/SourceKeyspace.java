@@ -74,6 +74,14 @@ final class SourceKeyspace {
         };
     }
 
+    /** Whether a command without keys lists those of other servers, and also those of the nodes. */
+    boolean listsBothKinds(Request request, Command command) {
+        boolean isKeys = command.name().equals("keys");
+        return (isKeys || command.name().equals("scan"))
+                && concerns(request, command)
+                && places(Glob.of(isKeys ? request.copy(1) : pattern(request))).hasOthers();
+    }
+
     private static byte[] pattern(Request request) {
         byte[] pattern = {'*'};
         for (int i = 2; i + 1 < request.count(); i += 2) {

@@ -7,6 +7,7 @@ import io.grapevine.redis.command.Access;
 import io.grapevine.redis.command.Client;
 import io.grapevine.redis.command.Command;
 import io.grapevine.redis.command.Command.Handler;
+import io.grapevine.redis.command.CommandFlag;
 import io.grapevine.redis.command.CommandTable;
 import io.grapevine.redis.command.Keys;
 import io.grapevine.redis.command.Loading;
@@ -25,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** FUNCTION, which manages the libraries that {@code FCALL} of {@link ScriptCommands} calls. For one event loop. */
@@ -46,12 +48,17 @@ public final class FunctionCommands {
     }
 
     public void addTo(CommandTable table) {
+        Set<CommandFlag> changes = Set.of(CommandFlag.CHANGES_LIBRARIES);
         table.group(Command.SCRIPTING)
                 .add("function", -2, Keys.NONE, Access.SOME, "Manages libraries of functions.", Command.SUBCOMMANDS)
-                .add("function|load", -3, Keys.NONE, Access.WRITE_SHARED, "Gives a library to all nodes, and returns its name.", this::load)
-                .add("function|delete", 3, Keys.NONE, Access.WRITE_SHARED, "Removes a library from all nodes.", this::delete)
-                .add("function|flush", -2, Keys.NONE, Access.WRITE_SHARED, "Removes all libraries from all nodes.", this::flush)
-                .add("function|restore", -3, Keys.NONE, Access.WRITE_SHARED, "Loads the libraries of a FUNCTION DUMP.", this::restore)
+                .add("function|load", -3, Keys.NONE, Access.WRITE_SHARED, changes,
+                        "Gives a library to all nodes, and returns its name.", this::load)
+                .add("function|delete", 3, Keys.NONE, Access.WRITE_SHARED, changes,
+                        "Removes a library from all nodes.", this::delete)
+                .add("function|flush", -2, Keys.NONE, Access.WRITE_SHARED, changes,
+                        "Removes all libraries from all nodes.", this::flush)
+                .add("function|restore", -3, Keys.NONE, Access.WRITE_SHARED, changes,
+                        "Loads the libraries of a FUNCTION DUMP.", this::restore)
                 .add("function|dump", 2, Keys.NONE, Access.READ_SHARED, "Returns all libraries as a payload for FUNCTION RESTORE.", this::dump)
                 .add("function|list", -2, Keys.NONE, Access.SOME, "Describes the libraries and their functions.", this::list)
                 .add("function|stats", 2, Keys.NONE, Access.SOME, "Counts the libraries and their functions.", this::stats)
