@@ -148,6 +148,11 @@ public final class Replica implements LogOpener.Listener {
         return alarms.isInConflict();
     }
 
+    /** Whether one of the histories that wait for an operator's choice is only in the memory of its nodes. */
+    boolean awaitsChoiceWithoutDisks() {
+        return decision instanceof Decision.AwaitChoice conflict && conflict.isLostByRestarts();
+    }
+
     /** In a conflict, about how many writes only this node's history has. Otherwise 0. */
     long contestedWriteCount() {
         return isInConflict() && decision instanceof Decision.AwaitChoice conflict

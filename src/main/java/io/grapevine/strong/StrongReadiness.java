@@ -25,6 +25,8 @@ final class StrongReadiness {
     static final String NO_LEADER = "strong keys have no leader yet";
     static final String CATCHING_UP = "it is catching up with the log of strong keys";
     static final String DISK_FAILING = "it cannot write the log of strong keys";
+    private static final String AWAITS_CHOICE =
+            "the strong keys have conflicting histories, and another restart could lose one; run 'grapevine doctor'";
     /** How long a restarted voter has to stay in sync. One that has just caught up may fall behind again under the same load. */
     static final long STABLE_NANOS = 3_000_000_000L;
 
@@ -92,10 +94,11 @@ final class StrongReadiness {
         Status leader = peers.leaderOf(replica.group());
         Status.View view = leader == null ? null : leader.view();
         long nanos = host.clock().nanos();
-        if (!own.hasEntries() || view != null && !replica.hasState()) {
+        boolean isFetching = !own.hasEntries() || view != null && !replica.hasState();
+        if (isFetching || replica.awaitsChoiceWithoutDisks()) {
             sinceNanos = nanos;
             unsyncedNanos = nanos;
-            return "it is fetching the strong keys";
+            return isFetching ? "it is fetching the strong keys" : AWAITS_CHOICE;
         }
         String reason = leader == null || view == null ? NO_LEADER : whyNotInSync(own, leader, view);
         if (reason != null) {

@@ -234,7 +234,9 @@ public final class StrongPart implements NodePart {
         } else if (health.state() == StrongHealth.State.NO_LEADER) {
             findings.add(findingWithAdvice(Check.NO_LEADER, health.summary()));
         }
+        // The advice is to restart, which would lose a conflicting history.
         if (config.disk() == null
+                && !health.isInConflict()
                 && health.voters().stream().anyMatch(voter -> voter.name().equals(config.name()))) {
             findings.add(finding(
                     Check.STRONG_WITHOUT_DISK,

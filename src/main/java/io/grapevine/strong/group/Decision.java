@@ -64,11 +64,17 @@ public sealed interface Decision {
             if (followsRecovery) {
                 return "a recovery has left the strong keys with conflicting histories: " + describe(rival -> true)
                         + ". Run 'grapevine recover --confirm' on a node of the history to keep (in a pod, with"
-                        + " kubectl exec), which sets the other writes aside in backups";
+                        + " kubectl exec), which sets the other writes aside in backups"
+                        + (isLostByRestarts() ? ". Restart no node before that, as a history is only in memory" : "");
             }
             return "the strong keys have conflicting histories: " + rivals.stream()
                     .map(rival -> "one on " + rival.nodes().stream().sorted().collect(Collectors.joining(", "))).sorted().collect(Collectors.joining(", and "))
                     + ". Run 'grapevine voters choose NODE' to keep the history of that node, which sets the other writes aside";
+        }
+
+        /** Whether a rolling restart would make the choice, because it wipes one of the histories. */
+        public boolean isLostByRestarts() {
+            return followsRecovery && rivals.stream().anyMatch(rival -> !rival.isOnDisk());
         }
 
         /** The nodes and the writes of some of the rivals, in words for people. */

@@ -46,6 +46,27 @@ final class RecoveryScenario {
         });
     }
 
+    /** A rolling restart goes on when a node is ready, and would stop the last node that has a history. */
+    @Test
+    void aRestartedNodeIsNotReadyWhileAConflictingHistoryIsOnlyInMemory() {
+        simulate(3, true, run -> {
+            splitAndRecover(run, false);
+            call(run, 1, "SET s:k n1");
+            call(run, 2, "SET s:k n2");
+            awaitConflict(run);
+            assertThat(call(run, 1, "GET s:k")).contains("Restart no node before that");
+
+            Machine restarted = machines(run, 3).get(0);
+            run.faults.powerOff(restarted);
+            restarted.start();
+            run.simulator.run(120 * SECOND);
+            assertThat(restarted.isReady()).isFalse();
+
+            assertThat(node(run, 2).strong().recover(true).refusal()).isEmpty();
+            awaitValue(run, "n2");
+        });
+    }
+
     @Test
     void aRemovalIsAWriteAndTheConflictOutlastsRestarts() {
         simulate(3, true, run -> {
