@@ -28,7 +28,7 @@ final class VoterRemovalTest {
             cluster.stop(3);
             cluster.stop(2);
             soon().untilAsserted(() -> assertThat(cluster.run(1, "cluster")).contains("missing: node-2, node-3", "grapevine recover"));
-            assertThat(cluster.run(1, "doctor")).contains("missing: node-2, node-3.\n  Start them")
+            assertThat(cluster.run(1, "doctor")).contains("missing: node-2, node-3.\n  Ask them first")
                     .containsOnlyOnce("grapevine recover");
             assertThat(new String(cluster.http(1).must("POST", "/v1/locks/report", new byte[0]).body(), UTF_8)).contains("grapevine recover", "loses");
             NodeClient.Answer pending = cluster.http(1).must("POST", "/v1/voters/remove?name=node-2&name=node-3&waitSeconds=1", new byte[0]);
