@@ -157,6 +157,10 @@ public final class SessionCheck {
                     .limit(MAX_VERSIONS).map(dot -> new SeenKey(key.hash(), dot, false, clock)).toList());
         }
         Dot ended = lastEnded(key, before);
+        if (ended == null) {
+            // If that was another key's entry, the clock still keeps the older entries of this one from being shown.
+            ended = replication.deltas().earlyRemovals().latest(now);
+        }
         return ended == null ? kept : kept.with(new SeenKey(key.hash(), ended, true, clock));
     }
 

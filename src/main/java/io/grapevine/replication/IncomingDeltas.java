@@ -15,6 +15,7 @@ import io.grapevine.protocol.ReplicationMessage.Touch;
 import io.grapevine.replication.eviction.Evictor;
 import io.grapevine.replication.receive.DeferredAcks;
 import io.grapevine.replication.receive.DeltaReceiver;
+import io.grapevine.replication.receive.EarlyRemovals;
 import io.grapevine.replication.receive.VanishedKeys;
 import io.grapevine.replication.send.ActivePeers;
 import io.grapevine.replication.send.PeerState;
@@ -59,6 +60,10 @@ public final class IncomingDeltas {
 
     VanishedKeys vanished() {
         return deltaReceiver.vanished();
+    }
+
+    public EarlyRemovals earlyRemovals() {
+        return deltaReceiver.earlyRemovals();
     }
 
     void onAnnounce(Now now, Address from, Announce announce) {

@@ -250,6 +250,27 @@ final class SessionLaws {
         act(behind, session, (node, now) -> assertThat(node.map().live(key(node, 0))).isNull());
     }
 
+    @Test
+    void aRemovalThatArrivesWithoutItsEntryCountsForTheSession() {
+        List<Member> members = formed(3);
+        cluster.syncWrites = false;
+        cluster.run(5 * SECOND);
+        Member writer = members.get(0);
+        Member remover = members.get(1);
+        Member reader = members.get(2);
+        cluster.open = (from, to) -> from != writer || to == remover;
+        writer.put("key-0", "removed");
+        cluster.await("it arrives", SECOND, () -> remover.value("key-0") != null);
+        cluster.open = (from, to) -> from != writer && to != writer;
+        Session removal = act(remover, Session.EMPTY, (node, now) -> node.writes().remove(now, key(node, 0)));
+        Dot removed = removal.keys().get(0).dot();
+        cluster.await("it arrives", SECOND, () -> reader.node().map().dots().state(removed) == OrMap.State.DEAD);
+
+        Session session = act(reader, Session.EMPTY, (node, now) -> assertThat(node.map().live(key(node, 0))).isNull());
+        assertThat(writer.value("key-0")).as("what a plain read gets").isEqualTo("removed");
+        assertThat(isFresh(writer, session)).isFalse();
+    }
+
     /** The remove had not heard of the put, whose timestamp is lower because of a slow clock. */
     @Test
     void aPutThatSurvivesTheRemoveIsShownThoughItsTimestampIsLower() {

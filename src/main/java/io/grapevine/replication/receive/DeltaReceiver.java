@@ -62,6 +62,7 @@ public final class DeltaReceiver {
     private final EarlyDifferences earlyDifferences = new EarlyDifferences();
     private final PartialEntries partial = new PartialEntries();
     private final VanishedKeys vanished = new VanishedKeys();
+    private final EarlyRemovals earlyRemovals = new EarlyRemovals();
     private final DeferredConflicts conflicts = new DeferredConflicts();
     /** Touches of entries that are not here yet, by the dot. The node that answers the request for an entry may not have heard of its last touch. */
     private final Map<Dot, EarlyTouch> earlyTouches = new LruMap<>(MAX_EARLY_TOUCHES);
@@ -115,6 +116,10 @@ public final class DeltaReceiver {
 
     public VanishedKeys vanished() {
         return vanished;
+    }
+
+    public EarlyRemovals earlyRemovals() {
+        return earlyRemovals;
     }
 
     public void setBeforeMerge(BiConsumer<Now, VersionedEntry> listener) {
@@ -181,6 +186,9 @@ public final class DeltaReceiver {
             Entry shown = shown(dead);
             if (shown != null) {
                 vanished.onChanged(now, shown, 0);
+            }
+            if (deaths.cause() == RemovalCause.REMOVED) {
+                earlyRemovals.onRemoved(now, map, dead);
             }
             if (map.mergeDead(now, dead, deaths.cause()) > 0) {
                 disseminator.forwardRemovals(now, from, shown, dead == deaths.dots() ? deaths : new Deaths(dead, deaths.cause(), deaths.hops()));
