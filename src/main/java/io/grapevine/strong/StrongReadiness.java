@@ -162,6 +162,12 @@ final class StrongReadiness {
     private boolean shouldVote(Voter self, Status.View view) {
         int count = view.voters().size();
         return view.voters().stream().anyMatch(voter -> voter.name().equals(self.name()))
-                || settings.mayVote(self.name()) && count < Seats.count(settings) && (count == 1 || count % 2 == 0);
+                || settings.mayVote(self.name()) && count < Seats.count(settings) && (count == 1 || count % 2 == 0)
+                || settings.mayVote(self.name()) && view.voters().stream().anyMatch(this::isAboutToBeReplaced);
+    }
+
+    /** Its successor may have another name, and this node may be it. */
+    private boolean isAboutToBeReplaced(Voter voter) {
+        return settings.voters().isEmpty() && !voter.isDurable() && peers.named(voter.name()) == null;
     }
 }
