@@ -152,7 +152,8 @@ public final class GrapevineNode {
         this.lifecycleLog = new LifecycleLog(vertx, config.name(), cluster::readiness);
         driver.run((node, now) -> node.replication().shrinkBuffers(SmallHeap.share()));
         driver.onLoopLag(metrics.loopLag("gossip"));
-        driver.addEventListener(new EventLog());
+        EventLog log = new EventLog();
+        driver.addEventListener(config.http().enabled() ? log : event -> log.accept(CommandAdvice.withoutPort(event)));
         driver.addEventListener(metrics::onEvent);
         driver.addEventListener(event -> {
             if (event.level() == NodeEvent.Level.FATAL) {

@@ -1,0 +1,19 @@
+package io.grapevine.app;
+
+import io.grapevine.node.NodeEvent;
+
+/** Completes the events that advise a command, for a node at which none can run. */
+final class CommandAdvice {
+
+    private static final String WITHOUT_PORT = " Commands need an HTTP port, which this node lacks. If it has a disk,"
+            + " restart it with http.enabled. Otherwise stop all nodes and start them again, which empties the cluster";
+
+    private CommandAdvice() {}
+
+    static NodeEvent withoutPort(NodeEvent event) {
+        String text = event.text();
+        return text.contains("'grapevine recover")
+                ? new NodeEvent(event.level(), event.kind(), text + (text.endsWith(".") ? "" : ".") + WITHOUT_PORT)
+                : event;
+    }
+}
