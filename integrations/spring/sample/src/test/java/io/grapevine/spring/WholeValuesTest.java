@@ -9,11 +9,18 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.grapevine.Grapevine;
 import io.grapevine.config.NodeConfig;
 import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +33,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cache.Cache;
 import org.springframework.core.ResolvableType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.util.LinkedCaseInsensitiveMap;
 
 /** A hit equals what the method has returned. Anything else is not cached, and one warning says what to change. */
 final class WholeValuesTest {
@@ -173,6 +181,30 @@ final class WholeValuesTest {
         cache.put(1, shelf);
         assertThat(lines.list).isEmpty();
         assertThat(cache.get(1, Shelf.class).labels).hasSize(40);
+    }
+
+    @ParameterizedTest
+    @MethodSource(FORMATS)
+    void aCollectionThatWouldOrderOrFindItsElementsDifferentlyIsNotCached(ValueFormat format) {
+        SortedSet<String> reversed = new TreeSet<>(Comparator.reverseOrder());
+        reversed.addAll(List.of("a", "b"));
+        assertThat(warningOf(cache(format, ofStrings(SortedSet.class)), 1, reversed)).contains("comparator");
+        assertThat(warningOf(cache(format, ofStrings(Collection.class)), 1, Set.of("a"))).contains("exact type");
+        for (Map<String, String> headers : List.<Map<String, String>>of(
+                new TreeMap<>(String.CASE_INSENSITIVE_ORDER), new LinkedCaseInsensitiveMap<>())) {
+            headers.put("Accept", "text/plain");
+            assertThat(warningOf(cache(format, ofStrings(Map.class)), 1, headers)).contains("ignores case");
+        }
+
+        Cache cache = cache(format, ofStrings(SortedSet.class));
+        cache.put(1, new TreeSet<>(List.of("b", "a")));
+        assertThat(cache.get(1).get()).isEqualTo(Set.of("a", "b"));
+    }
+
+    private static Type ofStrings(Class<?> container) {
+        Class<?>[] arguments = new Class<?>[container.getTypeParameters().length];
+        Arrays.fill(arguments, String.class);
+        return ResolvableType.forClassWithGenerics(container, arguments).getType();
     }
 
     @ParameterizedTest

@@ -60,8 +60,9 @@ abstract class JsonFormat implements ValueFormat {
         String part = ValueDifference.find(value, copy, trusted);
         return part == null
                 ? null
-                : part + " does not come back from JSON as it was. Give it a getter and a setter or @JsonProperty,"
-                        + " or mark it transient or @JsonIgnore if it need not be cached";
+                : part + " does not come back from JSON as it was. Give a field a getter and a setter or"
+                        + " @JsonProperty, or mark it transient or @JsonIgnore if it need not be cached. Declare a"
+                        + " value with its exact type, and use no set or map that has a comparator or ignores case";
     }
 
     /** Jackson's name of a type, such as {@code java.util.List<shop.User>}. */

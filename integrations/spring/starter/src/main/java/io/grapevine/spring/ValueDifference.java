@@ -12,16 +12,21 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.util.LinkedCaseInsensitiveMap;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
@@ -71,7 +76,9 @@ final class ValueDifference {
 
     private @Nullable String compareContents(Object value, Object copy, String place) {
         Class<?> type = value.getClass();
-        if (value instanceof Optional<?> one && copy instanceof Optional<?> other) {
+        if (!findsLike(value, copy)) {
+            return place;
+        } else if (value instanceof Optional<?> one && copy instanceof Optional<?> other) {
             return compare(one.orElse(null), other.orElse(null), place);
         } else if (value instanceof Map<?, ?> one && copy instanceof Map<?, ?> other) {
             String keys = compareInOrder(one.keySet(), other.keySet(), place);
@@ -93,6 +100,21 @@ final class ValueDifference {
             return !hasEquals(type) || value.equals(copy) || isSameNumber(value, copy) ? null : place;
         }
         return compareFields(value, copy, place);
+    }
+
+    /** JSON has the elements of a set or a map, but not the rules by which it orders and finds them. */
+    private static boolean findsLike(Object value, Object copy) {
+        return (copy instanceof Set || !(value instanceof Set))
+                && value instanceof LinkedCaseInsensitiveMap == copy instanceof LinkedCaseInsensitiveMap
+                && Objects.equals(comparatorOf(value), comparatorOf(copy));
+    }
+
+    /** Null for the natural order, and for none. */
+    private static @Nullable Comparator<?> comparatorOf(Object value) {
+        Comparator<?> comparator = value instanceof SortedSet<?> set
+                ? set.comparator()
+                : value instanceof SortedMap<?, ?> map ? map.comparator() : null;
+        return Comparator.naturalOrder().equals(comparator) ? null : comparator;
     }
 
     private @Nullable String compareFields(Object value, Object copy, String place) {
