@@ -93,10 +93,8 @@ public final class PrefixRemoval extends Scan {
             byte[] address = entry.address();
             if (!cache.owners().leader().has(address)) {
                 Key key = node.map().keyAt(address);
-                if (!entry.isPlainValue()) {
-                    // A plain entry has replaced all older versions, so its own timestamp serves for this.
-                    node.replication().writes().onRemovingEntry(key, timestamp);
-                }
+                // A peer may show a later version than this node, which the removal ends too.
+                node.replication().writes().onRemovingEntry(key, timestamp);
                 mergedCount += node.writes().remove(now, key) == null ? 0 : 1;
             } else if (strong != null) {
                 strong.remove(address, deadlineMillis);

@@ -75,6 +75,12 @@ final class FreshnessLaws {
         holds(2_062, FreshnessOperator::runWithPatientClients);
     }
 
+    /** With this seed, the removing node has an older value than a peer, whose marked put has not reached it. */
+    @Test
+    void aRemovalByPrefixEndsANewerValueThatOnlyAPeerHas() {
+        holds(81_000_899, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {
