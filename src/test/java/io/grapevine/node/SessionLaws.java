@@ -335,6 +335,23 @@ final class SessionLaws {
         assertThat(after[0].keys()).as("a dead member may only be cut off, and serve clients").hasSize(1);
     }
 
+    /** The writer keeps hearing the digests of its peers, which lack the write. */
+    @Test
+    void whatThePeersLackStaysInTheSession() {
+        Member writer = formed(3).get(0);
+        cluster.open = (from, to) -> from != writer;
+        Session session = act(writer, Session.EMPTY, (node, now) ->
+                node.writes().put(now, key(node, 0), "", new byte[1], VersionedEntry.FOREVER));
+        for (int step = 0; step < 30; step++) {
+            cluster.run(100 * MILLI);
+            writer.input((node, now) -> {
+                SessionCheck check = node.check(now, session, key(node, 1));
+                assertThat(check.isFresh(now)).isTrue();
+                assertThat(check.after(now, key(node, 1)).keys()).hasSize(1);
+            });
+        }
+    }
+
     @Test
     void aNodeThatHasJustStartedAnswersNoSession() {
         List<Member> members = formed(2);

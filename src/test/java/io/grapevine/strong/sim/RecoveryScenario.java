@@ -125,7 +125,7 @@ final class RecoveryScenario {
     @Test
     void theOperatorIsAskedIfTheOtherWritesWereShortlyBefore() {
         simulate(3, true, run -> {
-            loseTwoWithAWrite(run, 0);
+            loseTwoWithAWrite(run, 120 * SECOND);
             awaitConflict(run);
         });
     }
