@@ -58,7 +58,7 @@ final class ConsistencyMutants {
                 Mutant.ofTest("session: what the living hold is forgotten", SESSIONS, "whatAllMembersHoldFallsOutOfTheSession")
                         .edit(CHECK, "millis == 0 || isAnyAbsent() ? 0 : ", ""),
                 Mutant.ofTest("session: what all had before a write is what they have now", SESSIONS,
-                                "whatThePeersLackStaysInTheSession")
+                                "aTokenHasTheTimeOfTheFastestWallClock")
                         .edit("node/MessageRouter.java", "            map.hlc().observeWall(now, wallMillis, envelope.clock());\n", "")
                         .edit("crdt/HybridClock.java", FASTEST, OWN)
                         .edit(CHECK, "session.since(everywhereMillis)", "(everywhereMillis > 0 ? Session.EMPTY : session)"));

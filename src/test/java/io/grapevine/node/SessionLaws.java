@@ -335,20 +335,19 @@ final class SessionLaws {
         assertThat(after[0].keys()).as("a dead member may only be cut off, and serve clients").hasSize(1);
     }
 
-    /** The writer keeps hearing the digests of its peers, which lack the write. */
+    /** A token forgets a key by the wall clocks of other nodes, so its own time must not lag behind them. */
     @Test
-    void whatThePeersLackStaysInTheSession() {
-        Member writer = formed(3).get(0);
-        cluster.open = (from, to) -> from != writer;
-        Session session = act(writer, Session.EMPTY, (node, now) ->
-                node.writes().put(now, key(node, 0), "", new byte[1], VersionedEntry.FOREVER));
+    void aTokenHasTheTimeOfTheFastestWallClock() {
+        cluster.wallOffsetMillis = name -> name.equals("n0") ? 5_000 : 0;
+        Member writer = formed(3).get(1);
         for (int step = 0; step < 30; step++) {
             cluster.run(100 * MILLI);
-            writer.input((node, now) -> {
-                SessionCheck check = node.check(now, session, key(node, 1));
-                assertThat(check.isFresh(now)).isTrue();
-                assertThat(check.after(now, key(node, 1)).keys()).hasSize(1);
+            long[] wallMillis = new long[1];
+            Session session = act(writer, Session.EMPTY, (node, now) -> {
+                wallMillis[0] = now.wallMillis();
+                node.writes().put(now, key(node, 0), "", new byte[1], VersionedEntry.FOREVER);
             });
+            assertThat(session.since(wallMillis[0] + 4_990).keys()).hasSize(1);
         }
     }
 
