@@ -169,6 +169,9 @@
     <!-- The oldest version that the manual names, chosen as an application would. invoker.properties uses it. -->
     <profile>
       <id>oldest-vertx</id>
+      <properties>
+        <test>ThreeNodesTest, JoinedNodeTest</test>
+      </properties>
       <dependencyManagement>
         <dependencies>
           <dependency>
