@@ -26,9 +26,10 @@ public abstract class Scan {
     /** Does one slice. Returns false when the scan is complete. */
     public final boolean step() {
         return driver.call((node, now) -> {
-            long startNanos = System.nanoTime();
+            // By the node's clock, so that a simulation does not depend on the speed of its machine.
+            long startNanos = driver.nanos();
             boolean more = true;
-            for (int read = 0; more && !isWaiting() && (read < minSliceEntries() || System.nanoTime() - startNanos < SLICE_NANOS);
+            for (int read = 0; more && !isWaiting() && (read < minSliceEntries() || driver.nanos() - startNanos < SLICE_NANOS);
                     read += ENTRIES_BETWEEN_CLOCK_READS) {
                 more = step(node, now, ENTRIES_BETWEEN_CLOCK_READS);
             }
