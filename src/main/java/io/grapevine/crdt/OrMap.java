@@ -200,6 +200,12 @@ public final class OrMap implements KeyFactory {
         return entries.removalLog().of(key.hash());
     }
 
+    /** The entry that the key of a dot has, if that dot was replaced lately; else null. */
+    public @Nullable Entry successorOf(Dot dot, long nowNanos) {
+        long keyHash = entries.removalLog().keyHashOfReplaced(dot);
+        return keyHash == 0 ? null : live(keyHash, nowNanos);
+    }
+
     // ---- put and remove
 
     /**

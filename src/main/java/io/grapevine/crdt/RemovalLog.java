@@ -20,6 +20,7 @@ final class RemovalLog {
     static final int PLACES = 4_096;
 
     private final long[] counts = new long[RemovalCause.values().length];
+    private final ReplacedDots replaced = new ReplacedDots();
     private volatile @Nullable AtomicReferenceArray<@Nullable Place> last;
 
     /** The last removal of the key that is remembered; null if there is none. Thread-safe. */
@@ -68,12 +69,20 @@ final class RemovalLog {
         return read;
     }
 
+    /** As {@link ReplacedDots#keyHashOf}. */
+    long keyHashOfReplaced(Dot dot) {
+        return replaced.keyHashOf(dot);
+    }
+
     /** The number of entries that died for this cause. */
     long count(RemovalCause cause) {
         return counts[cause.ordinal()];
     }
 
     private void remember(long keyHash, @Nullable Origin origin, long number, @Nullable RemovalCause cause, @Nullable Origin byOrigin, long byNumber, long nanos) {
+        if (origin != null && (cause == RemovalCause.OVERWRITTEN || cause == RemovalCause.OUTRANKED)) {
+            replaced.add(origin, number, keyHash);
+        }
         AtomicReferenceArray<@Nullable Place> all = last;
         if (all == null) {
             all = new AtomicReferenceArray<>(PLACES);

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A third node may have ended that value and begun the changed one, with writes that have reached only the changing
  * node. The change itself says nothing about that. So this node compares the key with its sender, as a quorum read does.
+ *
+ * <p>It does the same for the touch of an entry that an earlier put has replaced here. The sender lacks that put, and
+ * gives it the new TTL when it arrives.
  */
 final class OtherValueCheck implements DeferredAcks.Check {
 
@@ -40,14 +43,27 @@ final class OtherValueCheck implements DeferredAcks.Check {
     static @Nullable OtherValueCheck of(Now now, OrMap map, MemberQueries queries, PeerState from, List<Item> items) {
         List<MajorityRead> reads = new ArrayList<>(0);
         for (Item item : items) {
-            Dot dot = changedVersion(item);
-            Entry changed = dot == null ? null : map.dots().entry(dot);
-            if (changed != null && changed.kind() == EntryKind.TYPED && showsOtherValue(now, map, changed)) {
+            Entry doubtful = doubtfulEntry(now, map, item);
+            if (doubtful != null) {
                 Set<String> sender = new TreeSet<>(List.of(from.peer().name()));
-                reads.add(new MajorityRead(changed.keyHash(), Quorum.of(2, sender)));
+                reads.add(new MajorityRead(doubtful.keyHash(), Quorum.of(2, sender)));
             }
         }
         return reads.isEmpty() ? null : new OtherValueCheck(queries, reads);
+    }
+
+    /** An entry of the item's key if the key has to be compared; else null. */
+    private static @Nullable Entry doubtfulEntry(Now now, OrMap map, Item item) {
+        Dot dot = changedVersion(item);
+        Entry changed = dot == null ? null : map.dots().entry(dot);
+        if (changed != null) {
+            return changed.kind() == EntryKind.TYPED && showsOtherValue(now, map, changed) ? changed : null;
+        } else if (dot != null && item instanceof Touch touch) {
+            Entry shown = map.successorOf(dot, now.nanos());
+            boolean isOlder = shown != null && Math.max(shown.writtenAt(), shown.touch()) < touch.touch();
+            return shown != null && isOlder && shown.kind() == EntryKind.PLAIN && !shown.isLocal() ? shown : null;
+        }
+        return null;
     }
 
     private static @Nullable Dot changedVersion(Item item) {

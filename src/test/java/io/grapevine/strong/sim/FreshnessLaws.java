@@ -81,6 +81,12 @@ final class FreshnessLaws {
         holds(81_000_899, FreshnessOperator::run);
     }
 
+    /** With this seed, a touch ends a value that a marked put has replaced at a peer. */
+    @Test
+    void aTouchIsAcknowledgedOnlyWithTheEarlierPutThatItsNodeLacks() {
+        holds(82_000_679, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {
