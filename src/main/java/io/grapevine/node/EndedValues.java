@@ -184,7 +184,7 @@ public final class EndedValues {
         }
     }
 
-    private boolean mayBeHeldByAbsent(Entry entry) {
+    boolean mayBeHeldByAbsent(Entry entry) {
         return removals.isRetaining() && map.values().idOf(entry).firstCreated() <= lostTimestamp;
     }
 

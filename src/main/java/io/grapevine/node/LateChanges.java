@@ -39,6 +39,7 @@ final class LateChanges {
 
     private final OrMap map;
     private final EndedValues ended;
+    private final ShortenedTtls shortened;
     private final TypedWrites writes;
     private final OutgoingWrites outgoing;
     /** The keys of versions that have ended in the current input, and may have hidden elements of their siblings. */
@@ -49,7 +50,8 @@ final class LateChanges {
     /** When a client last removed the key of the current merge; 0 if that is not known. */
     private long removedTimestamp;
 
-    LateChanges(OrMap map, EndedValues ended, TypedWrites writes, OutgoingWrites outgoing) {
+    LateChanges(OrMap map, EndedValues ended, ShortenedTtls shortened, TypedWrites writes, OutgoingWrites outgoing) {
+        this.shortened = shortened;
         this.map = map;
         this.ended = ended;
         this.writes = writes;
@@ -137,9 +139,14 @@ final class LateChanges {
         if (arrived == null || isExpired && !arrived.isLive()) {
             return;
         }
-        List<Entry> versions = map.copies(arrived, now.nanos());
         List<Entry> before = beforeArrival;
         beforeArrival = null;
+        long missedTouch = arrived.isEmptied() ? 0 : shortened.missedTouch(now, arrived);
+        if (missedTouch != 0) {
+            outgoing.retouch(now, arrived, missedTouch, now.nanos());
+            return;
+        }
+        List<Entry> versions = map.copies(arrived, now.nanos());
         if (before != null || mayUndoRemoval(versions)) {
             // Only the elements that have just arrived are looked up, because a collection may be large.
             List<Entry> checked = before == null

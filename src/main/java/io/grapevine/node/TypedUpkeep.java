@@ -18,6 +18,7 @@ final class TypedUpkeep implements CopyObserver {
     private final OrMap map;
     private final EndedValues endedValues;
     private final StaleBeginnings beginnings;
+    private final ShortenedTtls shortenedTtls;
     private final LateChanges lateChanges;
     private final ExpiredFields expiredFields;
 
@@ -25,7 +26,8 @@ final class TypedUpkeep implements CopyObserver {
         this.map = parts.map;
         this.endedValues = parts.endedValues;
         this.beginnings = beginnings;
-        lateChanges = new LateChanges(map, endedValues, writes, parts.replication.writes());
+        shortenedTtls = new ShortenedTtls(map, parts.replication.writes().removals());
+        lateChanges = new LateChanges(map, endedValues, shortenedTtls, writes, parts.replication.writes());
         expiredFields = new ExpiredFields(parts, writes, now);
         parts.memoryGuard.setHasFieldTtls(expiredFields::hasHashes);
         setMaxBytes(maxBytes);
@@ -50,6 +52,9 @@ final class TypedUpkeep implements CopyObserver {
     @Override
     public void onTtlShortened(Now now, Entry before, Entry entry) {
         beginnings.onTtlShortened(now, before, entry);
+        if (entry.kind().isOfClients() && !entry.isStrong() && endedValues.mayBeHeldByAbsent(entry)) {
+            shortenedTtls.onShortened(now, entry);
+        }
     }
 
     @Override

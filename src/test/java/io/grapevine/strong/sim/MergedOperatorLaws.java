@@ -77,7 +77,8 @@ final class MergedOperatorLaws {
         "70000212, a conditional put over a set that had outlived a removal was cancelled by it",
         "71000198, a session waited for an expired write of which the restarted nodes had no trace",
         "72000581, a removed field came back in a copy that had only lost another field",
-        "76000474, a node that was cut off 5 s after its start backdated a set to before a put from before that start"
+        "76000474, a node that was cut off 5 s after its start backdated a set to before a put from before that start",
+        "82000505, restarted nodes gave the late change of an expired counter its long TTL back"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
