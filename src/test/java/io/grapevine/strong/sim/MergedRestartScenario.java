@@ -66,6 +66,34 @@ final class MergedRestartScenario {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"SET key 1,INCR key", "INCR key,INCR key", "SADD key a,SADD key b"})
+    void aLateChangeGetsTheShorterTtlAfterTheOtherNodesHaveRestarted(String creation, String change) {
+        simulate(run -> {
+            Stories.call(run, 1, creation);
+            Stories.call(run, 1, "EXPIRE key 3600");
+            run.simulator.run(10 * SECOND);
+            Stories.cutOff(run, 1);
+            run.simulator.run(10 * SECOND);
+            Stories.call(run, 2, "EXPIRE key 2");
+            run.simulator.run(5 * SECOND);
+            for (Machine machine : Stories.machines(run, 2, 3)) {
+                run.faults.wipe(machine);
+                machine.start();
+                run.await("not ready", machine::isReady, run.cluster::describe);
+                run.simulator.run(10 * SECOND);
+            }
+            assertThat(Stories.call(run, 1, change)).isIn(":1", ":2");
+
+            run.faults.reconnect();
+            run.simulator.run(30 * SECOND);
+
+            for (int number = 1; number <= 3; number++) {
+                assertThat(Stories.call(run, number, "EXISTS key")).isEqualTo(":0");
+            }
+        });
+    }
+
     @Test
     void aSessionOutlivesAnEntryThatExpiredWhileAllNodesWereDown() {
         simulate(run -> {
