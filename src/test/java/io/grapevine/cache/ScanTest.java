@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.grapevine.base.Now;
 import io.grapevine.node.Node;
 import io.grapevine.testkit.LoneNode;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 final class ScanTest {
@@ -14,18 +15,17 @@ final class ScanTest {
 
     /** Each step takes longer than a slice may. */
     private static final class Slow extends Scan {
+        private final LoneNode lone;
         private int steps;
 
-        Slow(LoneNode node) {
-            super(node.driver());
+        Slow(LoneNode lone) {
+            super(lone.driver());
+            this.lone = lone;
         }
 
         @Override
         boolean step(Node node, Now now, int maxEntries) {
-            long began = System.nanoTime();
-            while (System.nanoTime() - began < STEP_NANOS) {
-                Thread.onSpinWait();
-            }
+            lone.advance(Duration.ofNanos(STEP_NANOS));
             return ++steps < STEPS;
         }
     }
