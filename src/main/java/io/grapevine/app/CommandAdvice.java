@@ -2,7 +2,7 @@ package io.grapevine.app;
 
 import io.grapevine.node.NodeEvent;
 
-/** Completes the events that advise a command, for a node at which none can run. */
+/** On a node without an HTTP port, adds an alternative to the log events that advise {@code grapevine recover}. */
 final class CommandAdvice {
 
     private static final String WITHOUT_PORT = " Commands need an HTTP port, which this node lacks. If it has a disk,"

@@ -158,7 +158,7 @@ public final class SessionCheck {
         }
         Dot ended = lastEnded(key, before);
         if (ended == null) {
-            // If that was another key's entry, the clock still keeps the older entries of this one from being shown.
+            // That removal may be of another key. The token's clock still makes nodes check older entries of this key.
             ended = replication.deltas().earlyRemovals().latest(now);
         }
         return ended == null ? kept : kept.with(new SeenKey(key.hash(), ended, true, clock));

@@ -166,7 +166,7 @@ final class StrongReadiness {
                 || settings.mayVote(self.name()) && view.voters().stream().anyMatch(this::isAboutToBeReplaced);
     }
 
-    /** Its successor may have another name, and this node may be it. */
+    /** Whether the voter has no disk and is silent, so that the leader will give its vote to a spare. */
     private boolean isAboutToBeReplaced(Voter voter) {
         return settings.voters().isEmpty() && !voter.isDurable() && peers.named(voter.name()) == null;
     }

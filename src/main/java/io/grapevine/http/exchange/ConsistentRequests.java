@@ -288,7 +288,8 @@ public final class ConsistentRequests {
                 }
                 boolean isAbandoned = exchange.admission().isAbandoned();
                 pending.entrySet().removeIf(each -> !isAbandoned && tryRun(each.getKey(), each.getValue()));
-                goesOn = !isAbandoned && !pending.isEmpty() && waitingCount <= MAX_WAITING && cache.nanos() - untilNanos < 0;
+                goesOn = !isAbandoned && !pending.isEmpty() && waitingCount <= MAX_WAITING
+                        && cache.nanos() - untilNanos < 0;
                 if (goesOn) {
                     exchange.admission().onWaitBegun();
                     long millis = Math.max(1, whole.pauseNanos() / 1_000_000);

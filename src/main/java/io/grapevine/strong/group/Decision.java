@@ -72,7 +72,7 @@ public sealed interface Decision {
                     + ". Run 'grapevine voters choose NODE' to keep the history of that node, which sets the other writes aside";
         }
 
-        /** Whether a rolling restart would make the choice, because it wipes one of the histories. */
+        /** Whether one of the histories is only in memory, so that a rolling restart would lose it. */
         public boolean isLostByRestarts() {
             return followsRecovery && rivals.stream().anyMatch(rival -> !rival.isOnDisk());
         }
