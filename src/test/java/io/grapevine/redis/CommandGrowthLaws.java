@@ -32,6 +32,8 @@ final class CommandGrowthLaws {
     /** Runs on large values that other processes have disturbed do not count, up to this many runs in all. */
     private static final int MAX_RUNS = 240;
     private static final int LINEAR_RUNS = 3;
+    /** The runs of a case follow each other, so one disturbance can reach them all. A later pass is independent. */
+    private static final int MAX_PASSES = 3;
     /** How {@code COMMAND} begins to describe a command or a subcommand: with its name and its arity. */
     private static final Pattern DESCRIPTION = Pattern.compile("\\[\"([^\"]+)\", :-?\\d+, \\[");
     private static final String ONLY = System.getProperty("grapevine.growth.only", "");
@@ -56,7 +58,7 @@ final class CommandGrowthLaws {
         List<GrowthCase> cases = GrowthCase.all().stream().filter(one -> strong || !one.needsStrongKeys())
                 .filter(one -> Pattern.compile(ONLY).matcher(one.command()).find()).toList();
         List<Cost> smallCosts = new ArrayList<>();
-        List<String> tooFast = new ArrayList<>();
+        List<GrowthCase> tooFast = new ArrayList<>(cases);
         try (Cluster cluster = Cluster.of(NODES, config -> {
             config.maxBytes(1L << 30).maxValueBytes(16 << 20).redis().put("port", 0).put("strong", strong).put("cluster", true);
             return config;
@@ -68,16 +70,18 @@ final class CommandGrowthLaws {
                     smallCosts.add(leastCost(client, one));
                 }
             }
-            try (GrowthClient client = new GrowthClient(port, LARGE)) {
-                client.fill(strong);
-                for (int i = 0; i < cases.size(); i++) {
-                    if (!growsAsAllowed(client, cases.get(i), smallCosts.get(i), strong)) {
-                        tooFast.add(cases.get(i).command());
+            for (int pass = 0; pass < MAX_PASSES && !tooFast.isEmpty(); pass++) {
+                try (GrowthClient client = new GrowthClient(port, LARGE)) {
+                    client.fill(strong);
+                    for (int i = 0; i < cases.size(); i++) {
+                        if (growsAsAllowed(client, cases.get(i), smallCosts.get(i), strong)) {
+                            tooFast.remove(cases.get(i));
+                        }
                     }
                 }
             }
         }
-        assertThat(tooFast).isEmpty();
+        assertThat(tooFast).extracting(GrowthCase::command).isEmpty();
     }
 
     private static Cost leastCost(GrowthClient client, GrowthCase one) throws IOException {
