@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>In the second half, one node also floods the cache again and again with twice as much as it holds. {@code -Dgrapevine.trial.floods=false} leaves that out.
  * With {@code -Dgrapevine.trial.full=1}, the nodes are full from the start.
+ * {@code -Dgrapevine.trial.sessions=1000000} adds that many entries that expire and are replaced all the time.
  * {@code -Dgrapevine.trial.faults=IS_PARTLY_CUT} leaves only cuts of one link, one direction or one protocol.
  *
  * <p>Throughout the faults, a {@link TrialOperator} reloads the configs and takes backups, and the trial restores some of its keys.
@@ -62,10 +63,12 @@ final class TrialIT {
     @Timeout(value = 2, unit = TimeUnit.DAYS)
     void promisesHoldWhateverHappensToNodes() throws Exception {
         String again = "mvn -q package -DskipTests && mvn -q failsafe:integration-test failsafe:verify -Dit.test=TrialIT -Dgrapevine.trial.minutes=" + MINUTES
-                + " -Dgrapevine.trial.seed=" + SEED + " -Dgrapevine.trial.full=" + FULL_SHARE;
+                + " -Dgrapevine.trial.seed=" + SEED + " -Dgrapevine.trial.full=" + FULL_SHARE
+                + " -Dgrapevine.trial.floods=" + FLOODS + " -Dgrapevine.trial.sessions=" + TrialSessions.COUNT;
         System.err.println("trial: " + again);
         try (TrialNodes nodes = new TrialNodes(directory)) {
             Patience.soon().until(() -> nodes.urls().stream().allMatch(url -> new NodeClient(url).cluster().at("/strong/durable").asBoolean()) || TrialNodes.isOtherVersion());
+            TrialSessions sessions = nodes.startSessions();
             List<Footprint> before = nodes.footprints();
             CountDownLatch begun = new CountDownLatch(1);
             long nanos = (long) (MINUTES * 60e9);
@@ -83,7 +86,7 @@ final class TrialIT {
             TrialFaults faults = new TrialFaults(nodes, SEED);
             long began = System.nanoTime();
             TrialOperator operator = new TrialOperator(nodes, directory, SEED);
-            try (operator) {
+            try (sessions; operator) {
                 faults.run((long) ((nanos - CALM_NANOS) * (1 - FULL_SHARE)), false);
                 // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
                 if (System.nanoTime() - began < nanos) {

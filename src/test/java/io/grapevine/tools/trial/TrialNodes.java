@@ -49,7 +49,7 @@ final class TrialNodes implements AutoCloseable {
 
     /** {@code -Dgrapevine.trial.delayMicros} is how long everything between two nodes is on its way. */
     private static final long DELAY_NANOS = 1_000 * Long.getLong("grapevine.trial.delayMicros", 500);
-    private static final long MAX_BYTES = 24 << 20;
+    private static final long MAX_BYTES = (24 << 20) + TrialSessions.BYTES;
     /** Other data that can fill the nodes. */
     private static final String OTHERS = "other/";
 
@@ -137,6 +137,11 @@ final class TrialNodes implements AutoCloseable {
         for (long bytes = 0; bytes < 2 * MAX_BYTES; bytes += value.length) {
             program.cache().put(OTHERS + bytes, value);
         }
+    }
+
+    /** Writes the sessions through this program's node, which no fault stops. */
+    TrialSessions startSessions() {
+        return new TrialSessions(new NodeClient(url(COUNT)), OTHERS + "session/");
     }
 
     /** Makes room again. */
