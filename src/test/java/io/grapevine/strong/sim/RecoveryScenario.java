@@ -131,6 +131,14 @@ final class RecoveryScenario {
     }
 
     @Test
+    void theOperatorIsAskedIfTheOtherWritesWereRightBefore() {
+        simulate(3, true, run -> {
+            loseTwoWithAWrite(run, 0);
+            awaitConflict(run);
+        });
+    }
+
+    @Test
     void aConfigThatAcceptsLossesLetsTheRecoveredSideWin() {
         simulate(3, true, run -> {
             run.cluster.quorumPolicy = QuorumPolicy.REACHABLE;
