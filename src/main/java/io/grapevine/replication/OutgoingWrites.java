@@ -87,6 +87,10 @@ public final class OutgoingWrites {
 
     /** A write was made here. */
     public void onOwnWrite(Now now, MapChange change) {
+        onOwnChange(now, change, false);
+    }
+
+    private void onOwnChange(Now now, MapChange change, boolean endsLateWrite) {
         reportCount++;
         Entry entry = change.entry();
         if (entry != null) {
@@ -107,7 +111,7 @@ public final class OutgoingWrites {
             if (entry != null && entry.largeValue() != null && settings.direct(peerTable.size() + 1)) {
                 replacedLarge.onWritten(entry.dot());
             }
-            disseminator.onOwnWrite(now, change);
+            disseminator.onOwnWrite(now, change, endsLateWrite);
             // Of a large value, only the change is sent.
             long sentBytes = entry != null && entry.largeValue() == null ? entry.weightBytes() : 0;
             window.add(now, replication.replies().current(), sentBytes);
@@ -317,7 +321,7 @@ public final class OutgoingWrites {
         if (write.isPlainValue()) {
             disseminator.setCancelledKey(key, write.timestamp());
         }
-        onOwnWrite(now, new MapChange(key, null, dead, RemovalCause.REMOVED, null));
+        onOwnChange(now, new MapChange(key, null, dead, RemovalCause.REMOVED, null), true);
     }
 
     /** An entry of another node has arrived, live or expired. Returns whether a removal has ended it. */

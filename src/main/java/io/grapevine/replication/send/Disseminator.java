@@ -101,6 +101,11 @@ public final class Disseminator {
 
     /** Sends a write of this node. */
     public void onOwnWrite(Now now, MapChange change) {
+        onOwnWrite(now, change, false);
+    }
+
+    /** @param endsLateWrite whether it only removes a write that came too late, and says nothing of the key's entry */
+    public void onOwnWrite(Now now, MapChange change, boolean endsLateWrite) {
         counters.ownChanges++;
         Entry entry = change.entry();
         Dot dot = entry == null ? null : entry.dot();
@@ -112,7 +117,7 @@ public final class Disseminator {
         boolean isDirect = isDirect() || isAwaited();
         long olderThan = endsBefore(change, key);
         Entry kept = entry == null && change.cause() == RemovalCause.REMOVED ? map.live(key) : null;
-        boolean keepsEntry = kept != null && kept.hasKey(key);
+        boolean keepsEntry = endsLateWrite || kept != null && kept.hasKey(key);
         int hops = ownHops();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
             PendingChange pending =

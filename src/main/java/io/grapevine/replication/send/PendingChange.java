@@ -46,7 +46,10 @@ public final class PendingChange {
     boolean namesOtherCopies;
     /** The dots that were dead when a client removed the key; empty if this node has written it since. */
     List<Dot> removed;
-    /** Whether the change only removes its own dots, such as a late write, while the key keeps its entry. */
+    /**
+     * Whether the change only removes its own dots, such as a late write, while the key keeps its entry. It never
+     * replaces another change of the key: that one's entry may have expired here, and cannot be looked up then.
+     */
     private boolean keepsEntry;
     /** As {@code Deaths.endsBefore}. It is sent only if the key has no entry by then. */
     long endsBefore;
@@ -225,15 +228,20 @@ public final class PendingChange {
             removed = kills.stream().filter(dot -> removed.contains(dot) || newer.removed.contains(dot)).toList();
             return;
         }
-        entry = newer.entry;
-        found = newer.found;
-        isLarge = newer.isLarge;
-        cause = newer.cause;
+        takeEntry(newer);
         if (newer.isRemoval()) {
             removed = List.copyOf(kills);
         } else if (newer.entry != null && newer.isOfThisNode()) {
             removed = List.of();
         }
+    }
+
+    private void takeEntry(PendingChange from) {
+        entry = from.entry;
+        found = from.found;
+        isLarge = from.isLarge;
+        cause = from.cause;
+        keepsEntry = false;
     }
 
     /** Whether this node has made the change. */
@@ -303,6 +311,9 @@ public final class PendingChange {
         namesOtherCopies |= lost.namesOtherCopies;
         toldSince = 0;
         isTouch &= lost.isTouch;
+        if (keepsEntry && entry == null && lost.entry != null) {
+            takeEntry(lost);
+        }
         hops = lost.hops == Disseminator.HAND_ON ? Disseminator.HAND_ON : hops;
     }
 

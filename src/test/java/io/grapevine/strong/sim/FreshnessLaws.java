@@ -87,6 +87,12 @@ final class FreshnessLaws {
         holds(82_000_679, FreshnessOperator::run);
     }
 
+    /** With this seed, a node cancels a late put while a peer still lacks a touch that has expired the key. */
+    @Test
+    void theEndOfALatePutDoesNotDisplaceATouch() {
+        holds(84_000_646, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {

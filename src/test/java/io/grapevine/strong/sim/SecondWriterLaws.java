@@ -11,6 +11,7 @@ import io.grapevine.cache.WriteOptions;
 import io.grapevine.strong.sim.Deployment.Layout;
 import io.grapevine.strong.sim.MergedStep.ValueType;
 import io.grapevine.strong.sim.Network.Cut;
+import io.grapevine.strong.sim.Network.Delay;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,6 +112,70 @@ final class SecondWriterLaws {
                 }
             }
         });
+    }
+
+    /** The second writer cancels the first one's late put while the reader still lacks the touch of a newer value. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theEndOfALatePutDoesNotDisplaceATouchThatHasExpiredItsEntry(int seed) {
+        holds(TestSize.seed(seed), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                Network network = deployment.cluster.network;
+                Story story = new Story(ValueType.STRING, List.of(), Step.SHORT_TOUCH);
+                for (int round = 0; round < 30; round++) {
+                    run.clients.read(SECOND + simulator.duration(MILLI, 200 * MILLI));
+                    network.add(new Delay(
+                            simulator.duration(45 * MILLI, 200 * MILLI), (from, to) -> from == run.machine(FIRST)));
+                    send(run, FIRST, story, Step.PUT, 1);
+                    simulator.run(5 * MILLI);
+                    send(run, SECOND_WRITER, story, Step.DELETE, 0);
+                    simulator.run(5 * MILLI);
+                    send(run, SECOND_WRITER, story, Step.PUT, 2);
+                    simulator.run(30 * MILLI);
+                    run.cut(EnumSet.allOf(Protocol.class), "the reader", (from, to) -> to == run.machine(READER));
+                    List<Boolean> marks = send(run, SECOND_WRITER, story, Step.SHORT_TOUCH, 0);
+                    simulator.run(simulator.duration(100 * MILLI, 400 * MILLI));
+                    network.heal();
+
+                    assertReaderLacksKeyAfterReply(run, story, marks);
+                }
+            }
+        });
+    }
+
+    /** The removing node has an older value than the reader, because the marked put has not crossed the cut. */
+    @Test
+    void aRemovalByPrefixEndsANewerValueThatOnlyTheReaderHas() {
+        holds(TestSize.seed(1), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                Story story = new Story(ValueType.STRING, List.of(), Step.DELETE_BY_PREFIX);
+                run.cut(EnumSet.allOf(Protocol.class), "one link", link(run.machine(0), run.machine(1)));
+                run.clients.run(3 * SECOND);
+                int fresh = NodeClient.at(run.machine(0)).isFresh() ? 0 : 1;
+                for (int round = 0; round < 10; round++) {
+                    send(run, READER, story, Step.PUT, 1);
+                    run.clients.read(SECOND);
+                    send(run, 1 - fresh, story, Step.PUT, 2);
+                    simulator.run(5 * MILLI);
+                    // This write shares the reader's clock, so that the removal is later whatever the skew is.
+                    run.clients.write(run.process(READER), "plain-0", FreshnessJudge.Kind.PUT, 0);
+                    simulator.run(5 * MILLI);
+
+                    assertReaderLacksKeyAfterReply(run, story, send(run, fresh, story, Step.DELETE_BY_PREFIX, 0));
+                    run.clients.read(SECOND);
+                }
+            }
+        });
+    }
+
+    private static void assertReaderLacksKeyAfterReply(FreshnessOperator run, Story story, List<Boolean> marks) {
+        run.simulator.runUntil(() -> !marks.isEmpty(), 2 * SECOND);
+
+        assertThat(marks).containsExactly(false);
+        assertThat(NodeClient.at(run.machine(READER)).isFresh()).isTrue();
+        assertThat(describe(values(run, READER, story).read())).isEqualTo("nothing");
     }
 
     /** A comparison takes a second round trip. Each way takes at most one and a half times the latency. */
