@@ -25,7 +25,7 @@ public final class WritePressure {
         if (delayNanos != backlogDelayNanos) {
             backlogDelayNanos = delayNanos;
         }
-        boolean isFull = writes.window().isFull(now);
+        boolean isFull = writes.isWindowFull(now);
         if (isFull != isWindowFull) {
             isWindowFull = isFull;
         }

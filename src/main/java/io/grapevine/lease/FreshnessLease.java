@@ -47,6 +47,7 @@ public final class FreshnessLease implements WritePermit {
     private boolean applies;
     private long lostEntryCount;
     private long stretchNanos;
+    private boolean hasDistantMinority;
     private long wantedUntilNanos;
     private long expectedUntilNanos;
     private long askedNanos;
@@ -238,6 +239,11 @@ public final class FreshnessLease implements WritePermit {
         return stretchNanos;
     }
 
+    @Override
+    public boolean hasDistantMinority() {
+        return applies && hasDistantMinority;
+    }
+
     /** Whether writes are acknowledged with the mark, although the node may be fresh. */
     public boolean isPermitOverdue(Now now) {
         return isPermitOverdue && !hasPermit(now);
@@ -299,6 +305,7 @@ public final class FreshnessLease implements WritePermit {
         stretchNanos = group.measureStretchNanos(grants::roundTripNanos);
         askedNanos = now.nanos();
         hasAskedForPermit = isHeld(now);
+        hasDistantMinority = group.hasDistantMinority(replication.replies()::reliesOn, grants::steadyRoundTripNanos);
         MemberRecord self = membership.self();
         Request request = requests.next(now, self, stretchNanos, hasAskedForPermit, isPermitOverdue);
         isRequestDue = false;

@@ -27,6 +27,7 @@ final class Grants {
         long requestNumber = -1;
         long askedNanos;
         long roundTripNanos;
+        long previousRoundTripNanos;
         boolean isLoaded;
 
         int term;
@@ -77,6 +78,7 @@ final class Grants {
         }
         grant.requestNumber = reply.number();
         grant.askedNanos = askedNanos;
+        grant.previousRoundTripNanos = grant.roundTripNanos;
         grant.roundTripNanos = now.nanos() - askedNanos;
         if (reply.leaseMillis() > 0) {
             if (reply.term() != grant.term || reply.isLoaded() != grant.isLoaded) {
@@ -174,6 +176,12 @@ final class Grants {
     long roundTripNanos(String name) {
         Grant grant = byName.get(name);
         return grant == null ? Long.MAX_VALUE : grant.roundTripNanos;
+    }
+
+    /** The shorter time of a seat's last two replies, so that a single pause does not count; 0 before those. */
+    long steadyRoundTripNanos(String name) {
+        Grant grant = byName.get(name);
+        return grant == null ? 0 : Math.min(grant.roundTripNanos, grant.previousRoundTripNanos);
     }
 
     // ---- counting

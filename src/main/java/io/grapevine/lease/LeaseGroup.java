@@ -11,7 +11,9 @@ import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
 import io.grapevine.roster.Seats;
 import java.util.ArrayDeque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -24,6 +26,9 @@ final class LeaseGroup {
     static final long MAX_LEASE_NANOS = WriteTimeline.LEASE_NANOS + WriteTimeline.MAX_STRETCH_NANOS;
     /** The usual times have room for shorter round trips. */
     private static final long MIN_STRETCH_NANOS = 200_000_000L;
+
+    /** With a shorter round trip, even a new connection delivers a burst of writes in time. */
+    private static final long DISTANT_NANOS = 150_000_000L;
 
     private record Replaced(Seats seats, long untilNanos) {}
 
@@ -118,6 +123,23 @@ final class LeaseGroup {
     boolean isComplete(LongPredicate runs) {
         return seats.isComplete(membership::isLiving)
                 && peers.stream().allMatch(peer -> !peer.ready() || runs.test(LeaseMessage.runOf(peer.origin())));
+    }
+
+    /** Whether writes wait for a distant peer, while this node and the near ones are a majority. */
+    boolean hasDistantMinority(Predicate<Origin> isWaitedFor, ToLongFunction<String> roundTripNanos) {
+        Set<String> near = new HashSet<>(Set.of(membership.self().name()));
+        boolean hasDistant = false;
+        for (MemberRecord peer : peers) {
+            if (!isWaitedFor.test(peer.origin())) {
+                continue;
+            }
+            long nanos = roundTripNanos.applyAsLong(peer.name());
+            hasDistant |= nanos > DISTANT_NANOS;
+            if (nanos < DISTANT_NANOS / 2) {
+                near.add(peer.name());
+            }
+        }
+        return hasDistant && seats.isMajority(near::contains);
     }
 
     /** By how much all times are longer, because a peer is far away. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Distance is no overload. What a write takes while hardly any other is on its way, no smaller window can shorten.
  * So that time is the base from which the others are judged, as in LEDBAT (RFC 6817).
+ *
+ * <p>If only a minority is far away, its links must not decide how long clients wait. The window then has a fixed
+ * number of changes, whatever their size. A peer whose link cannot carry those in time is skipped, as any late peer is.
  */
 public final class AckWindow {
 
@@ -29,6 +32,8 @@ public final class AckWindow {
     private static final int STREAM_BYTES = 1_024 * CHANGE_BYTES;
     /** Also enough for long values to fill the connections to the peers. */
     private static final int MAX_BYTES = 4_096 * CHANGE_BYTES;
+    /** The window beside a distant minority. So many small changes reach it in three round trips. */
+    private static final int DISTANT_MINORITY_CHANGES = 1_024;
     /** Half the time after which a writer gives notice of a late peer. */
     private static final long QUICK_NANOS = 50_000_000L;
     /** Up to this time, the peers are not overloaded, however near they are. */
@@ -42,6 +47,7 @@ public final class AckWindow {
         final long sinceNanos;
         final long earlierBytes;
         long bytes;
+        int changeCount;
 
         Share(PendingReply reply, long sinceNanos, long earlierBytes) {
             this.reply = reply;
@@ -54,6 +60,7 @@ public final class AckWindow {
     private final ArrayDeque<Share> shares = new ArrayDeque<>();
 
     private long usedBytes;
+    private int changeCount;
     private long limitBytes = MIN_BYTES;
     /** The shortest time since the last write that had no more than the smallest window before it. */
     private long baseNanos;
@@ -72,13 +79,21 @@ public final class AckWindow {
             shares.add(last);
         }
         last.bytes += CHANGE_BYTES + entryBytes;
+        last.changeCount++;
         usedBytes += CHANGE_BYTES + entryBytes;
+        changeCount++;
     }
 
     /** To be called after each input, because it also times the writes whose replies wait no more. */
-    public boolean isFull(Now now) {
+    boolean isFull(Now now) {
         removeDone(now);
         return usedBytes >= limitBytes;
+    }
+
+    /** Takes the place of {@link #isFull} beside a distant minority. */
+    boolean isFullOfChanges(Now now) {
+        removeDone(now);
+        return changeCount >= DISTANT_MINORITY_CHANGES;
     }
 
     /** Whether writes take long although no others are before them. */
@@ -105,6 +120,7 @@ public final class AckWindow {
                 limitBytes = Math.min(goalBytes, limitBytes + done.bytes);
             }
             usedBytes -= done.bytes;
+            changeCount -= done.changeCount;
         }
     }
 

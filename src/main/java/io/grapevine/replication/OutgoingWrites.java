@@ -387,8 +387,13 @@ public final class OutgoingWrites {
         }
     }
 
-    public AckWindow window() {
+    AckWindow window() {
         return window;
+    }
+
+    /** Whether new writes should wait before they are applied: {@link AckWindow}. */
+    public boolean isWindowFull(Now now) {
+        return replication.replies().hasDistantMinority() ? window.isFullOfChanges(now) : window.isFull(now);
     }
 
     /** How long to delay writes, so that slow peers can keep up. */

@@ -162,6 +162,11 @@ public final class ReplyWaits {
         return peer != null && oldest != null && peer.deltaQueue != null && peer.deltaQueue.holdsBack(oldest);
     }
 
+    /** As {@link WritePermit#hasDistantMinority}. */
+    public boolean hasDistantMinority() {
+        return permit.hasDistantMinority();
+    }
+
     public PeerDelays delays() {
         return delays;
     }

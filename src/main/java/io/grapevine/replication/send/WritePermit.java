@@ -32,4 +32,9 @@ public interface WritePermit {
     default long stretchNanos() {
         return 0;
     }
+
+    /** Whether writes wait for a distant peer, and the near ones alone could permit them to skip it. */
+    default boolean hasDistantMinority() {
+        return false;
+    }
 }
