@@ -116,6 +116,11 @@ final class Siblings {
         unexpired(now, allOf(key));
     }
 
+    /** The same for a merged key of which only the hash is known. */
+    void expireDue(Now now, long keyHash) {
+        unexpired(now, keys.findAll(keyHash, entry -> entry.isExpired(now.nanos()) && !entry.isStrong()));
+    }
+
     private List<Entry> unexpired(Now now, List<Entry> found) {
         if (!found.isEmpty()) {
             found.removeIf(entry -> entries.unexpired(now, entry) == null);

@@ -295,6 +295,11 @@ public final class TypedEntries {
                 : null;
     }
 
+    /** Ends the entries of a merged key that are past their deadlines, before the expiry wheel reaches them. */
+    public void expireDue(Now now, long keyHash) {
+        siblings.expireDue(now, keyHash);
+    }
+
     /** As {@link OrMap#siblings}, for a merged key of which only the hash is known. */
     public List<Entry> versions(long keyHash, long nowNanos) {
         return siblings.withHash(keyHash, nowNanos);

@@ -60,6 +60,8 @@ final class LateChanges {
 
     /** To be called before an entry of another node is merged, or an expired one is renewed. */
     void beforeMerge(Now now, VersionedEntry arriving) {
+        // An entry that is past its deadline no longer outranks the arriving one, so its end has to be on record.
+        map.typed().expireDue(now, map.keyHash(arriving));
         outgoing.removeExpiredUnderPrefix(now, arriving);
         dropOutdatedTombstones(now, arriving);
         long removed = applyUnseenRemoval(arriving);

@@ -15,6 +15,7 @@ import io.grapevine.strong.sim.Network.Delay;
 import io.grapevine.strong.sim.Network.Protocol;
 import io.grapevine.testkit.TestSize;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -139,6 +140,35 @@ final class SecondWriterLaws {
                     network.heal();
 
                     assertReaderLacksKeyAfterReply(run, story, marks);
+                }
+            }
+        });
+    }
+
+    /** The first writer's earlier write reaches the reader just after the deadline of the reader's own put. */
+    @ParameterizedTest
+    @EnumSource(ValueType.class)
+    void aWriteThatLosesToAConcurrentPutAlsoLosesWhereThatHasExpired(ValueType type) {
+        holds(TestSize.seed(1), simulator -> {
+            try (Deployment deployment = new Deployment(simulator, Layout.HOSTS, 3, false)) {
+                FreshnessOperator run = new FreshnessOperator(deployment);
+                new SlowFaults(deployment).delay(run.machine(READER), 200 * MILLI);
+                for (int round = 0; round < 20; round++) {
+                    run.clients.read(SECOND + simulator.duration(MILLI, 200 * MILLI));
+                    Story story = new Story(type, Collections.nCopies(round, Step.ADD), Step.SHORT_PUT);
+                    if (round % 2 == 1) {
+                        send(run, FIRST, story, Step.ADD, 1);
+                        run.clients.read(500 * MILLI);
+                    }
+                    List<Boolean> earlier = send(run, FIRST, story, Step.ADD, 2);
+                    simulator.run(simulator.duration(80 * MILLI, 99 * MILLI));
+                    List<Boolean> later = send(run, READER, story, Step.SHORT_PUT, 3);
+                    simulator.runUntil(() -> !earlier.isEmpty() && !later.isEmpty(), 2 * SECOND);
+
+                    assertThat(List.of(earlier, later)).containsOnly(List.of(false));
+                    assertThat(describe(values(run, READER, story).read()))
+                            .as("round %d", round)
+                            .isEqualTo(describe(values(run, FIRST, story).read()));
                 }
             }
         });
