@@ -11,9 +11,9 @@ import io.grapevine.roster.Roster;
 import io.grapevine.roster.RosterView;
 import io.grapevine.roster.Seats;
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -127,7 +127,7 @@ final class LeaseGroup {
 
     /** Whether writes wait for a distant peer, while this node and the near ones are a majority. */
     boolean hasDistantMinority(Predicate<Origin> isWaitedFor, ToLongFunction<String> roundTripNanos) {
-        Set<String> near = new HashSet<>(Set.of(membership.self().name()));
+        Set<String> near = new TreeSet<>(List.of(membership.self().name()));
         boolean hasDistant = false;
         for (MemberRecord peer : peers) {
             if (!isWaitedFor.test(peer.origin())) {

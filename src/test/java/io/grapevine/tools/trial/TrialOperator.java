@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 final class TrialOperator implements AutoCloseable {
 
     /** Longer beside many sessions, or the backups would take all the CPU time. */
-    private static final long PAUSE_MILLIS = 2_000 + TrialSessions.COUNT / 25;
+    private static final long PAUSE_MILLIS = 2_000L + TrialSessions.COUNT / 25;
     /** The exit status for a node that is down, not ready or without a leader. */
     private static final int UNAVAILABLE = 5;
 
