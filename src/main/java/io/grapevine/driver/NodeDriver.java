@@ -84,6 +84,7 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
         this.notBeforeNanos = clock.now().nanos();
         this.latestNanos = notBeforeNanos;
         this.sleepLimit = new SleepLimit(notBeforeNanos);
+        node.replication().budget().setClock(clock::nanos);
     }
 
     /** Sets the transports for datagrams and streams. Before that, everything sent is discarded. */

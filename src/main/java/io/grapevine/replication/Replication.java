@@ -173,6 +173,7 @@ public final class Replication {
     private final DrainCheck drainCheck;
 
     // Expiry and eviction
+    private final WorkBudget budget = new WorkBudget();
     private final ExpiryTurns expiryTurns;
     private final ExpiryConfirmation confirmation;
     private final ExpiryRounds expiry;
@@ -231,7 +232,6 @@ public final class Replication {
         readiness = new Readiness(peerTable, evictor, requiredExchanges, catchUp, deltaReceiver::hasDeferredConflicts);
         resync = new Resync(settings, regions);
         contact = new PeerContact(peerTable, regions, replies);
-        WorkBudget budget = new WorkBudget();
         digestServer = new DigestServer(map, wire, payloadBytes);
         touchRepair = new TouchRepair(digestServer, disseminator, wire);
         touchServer = new TouchServer(map, wire, budget, payloadBytes, () -> gossip().membersHash());
@@ -510,6 +510,10 @@ public final class Replication {
         peerTable.met().forEach(PeerState::markStale);
         gossip.activate();
         nextTickNanos = now.nanos();
+    }
+
+    public WorkBudget budget() {
+        return budget;
     }
 
     /** Hides a slice of the entries whose deadlines have passed. To be called first at each wake-up. */

@@ -41,6 +41,8 @@ final class FullCacheRound {
     private static final int CHECKED_COUNT = 100;
     /** The warm-up of the small cluster mostly overwrites, so that the cache stays nearly empty. */
     private static final int WARM_UP_NEW_ONE_IN = 10;
+    /** Before a mass expiry, the clients warm the servers up at so many times their rate. */
+    private static final int WARM_UP_RATE_FACTOR = 4;
 
     /** Creates the servers of the product. */
     interface Product {
@@ -107,7 +109,8 @@ final class FullCacheRound {
 
     private void runBurstCluster(boolean wantsBurst) throws IOException, InterruptedException {
         Duration idleTime = wants(FullCacheRow.IDLE) ? SETTLE.plus(IDLE) : Duration.ZERO;
-        Duration untilBurst = plan.startTime.plus(idleTime).plus(SETTLE).plus(BASELINE);
+        Duration untilBurst =
+                plan.startTime.plus(idleTime).plus(warmUpTime()).plus(SETTLE).plus(BASELINE);
         Sessions sessions = Sessions.withBurst(plan.sessionCount, wantsBurst ? untilBurst : Sessions.TTL);
         try (SessionServers servers = product.create(false)) {
             start(servers, sessions);
@@ -125,14 +128,17 @@ final class FullCacheRound {
 
     private void measureBurst(SessionServers servers, Sessions sessions, double loadMicros)
             throws InterruptedException {
-        try (SessionTraffic traffic = new SessionLoads(servers, sessions).traffic(ALL, plan.perSecond)) {
+        SessionLoads loads = new SessionLoads(servers, sessions);
+        loads.warmUp(warmUpTime(), WARM_UP_RATE_FACTOR * plan.perSecond);
+        try (SessionTraffic traffic = loads.traffic(ALL, plan.perSecond)) {
             Duration untilBaseline = untilFirstDeadline(sessions).minus(BASELINE);
             if (untilBaseline.compareTo(SETTLE.dividedBy(2)) < 0) {
                 throw new IllegalStateException("the servers took too long to start; raise --start-seconds");
             }
             pause(untilBaseline);
-            double baselineCores = cores(servers, BASELINE);
             traffic.takeTally();
+            double baselineCores = cores(servers, BASELINE);
+            figures.accept("the slowest call before a mass expiry, ms", traffic.takeTally().slowestNanos() / 1e6);
             long startNanos = System.nanoTime();
             long cpuNanos = servers.cpuNanos();
             // The clients have renewed a few of them, and Redis hardly looks for the last ones.
@@ -142,8 +148,9 @@ final class FullCacheRound {
                     () -> IntStream.range(0, ALL)
                             .allMatch(server -> servers.entryCount(server) <= leftCount + sessions.begunCount()));
             figures.accept("seconds until 90 % of a mass expiry have gone", secondsSince(startNanos));
-            awaitCalm(servers, baselineCores);
-            double extraNanos = servers.cpuNanos() - cpuNanos - baselineCores * (System.nanoTime() - startNanos);
+            // The time before includes work for the expiry, as the entries move down the timer wheel.
+            double usualCores = Math.min(baselineCores, awaitCalm(servers, baselineCores));
+            double extraNanos = servers.cpuNanos() - cpuNanos - usualCores * (System.nanoTime() - startNanos);
             double expiryMicros = extraNanos / 1e3 / ALL / sessions.burstCount();
             Tally tally = traffic.finish();
             figures.accept("CPU µs for an expiry", expiryMicros);
@@ -153,13 +160,20 @@ final class FullCacheRound {
         }
     }
 
-    private static void awaitCalm(SessionServers servers, double baselineCores) throws InterruptedException {
+    private Duration warmUpTime() {
+        return Duration.ofMillis((long) (plan.warmUpSeconds * 1_000));
+    }
+
+    /** Returns how many cores the servers use in the end. */
+    private static double awaitCalm(SessionServers servers, double baselineCores) throws InterruptedException {
         for (int count = 1; count <= MAX_AFTERMATH_BASELINES; count++) {
-            if (cores(servers, BASELINE) < CALM_FACTOR * baselineCores && count >= MIN_AFTERMATH_BASELINES) {
-                return;
+            double cores = cores(servers, BASELINE);
+            if (cores < CALM_FACTOR * baselineCores && count >= MIN_AFTERMATH_BASELINES) {
+                return cores;
             }
         }
         System.err.println("The servers are still busy, so the CPU time for an expiry is a lower bound.");
+        return baselineCores;
     }
 
     private void runSmallCluster() throws IOException {

@@ -20,6 +20,7 @@ final class SessionLoads {
 
     private static final int SENDERS = 16;
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration BRIEF_TTL = Duration.ofSeconds(1);
     /** A node that has to wait for the CPU may turn stale, and close its connections. */
     private static final int MAX_FAILED_OF = 100;
 
@@ -44,6 +45,18 @@ final class SessionLoads {
         AtomicInteger turn = new AtomicInteger();
         int count = Math.min(serverCount, servers.writableCount());
         return () -> Optional.of(servers.address(turn.getAndIncrement() % count));
+    }
+
+    /** Lets clients call, and sessions expire, so that the servers have compiled the code that they run all day. */
+    void warmUp(Duration time, int perSecond) throws InterruptedException {
+        long endNanos = System.nanoTime() + time.toNanos();
+        try (SessionTraffic traffic = traffic(SessionServers.COUNT, perSecond)) {
+            while (System.nanoTime() - endNanos < 0) {
+                send(SessionServers.COUNT, perSecond, index -> servers.put("brief:" + index, BRIEF_TTL));
+                FullCacheRound.pause(BRIEF_TTL);
+            }
+            traffic.finish();
+        }
     }
 
     /** Begins a session for each one that has expired, and renews as many. */

@@ -66,7 +66,7 @@ public final class TouchServer {
                 budget.spendOnReads(now, query.numbers().size());
             } else if (next.message() instanceof FreedDots freed) {
                 free(now, freed);
-                budget.spend(now, WorkBudget.EXPIRY_WORK * (int) freed.numbers().size());
+                budget.spendOnExpiry(now, (int) freed.numbers().size());
             }
         }
     }

@@ -2,10 +2,15 @@ package io.grapevine.replication.common;
 
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits bulk work to one slice per millisecond, shared by expiry, all exchanges and the bootstrap, however many inputs
  * arrive meanwhile. The first slice may be used at once, so small jobs do not wait.
+ *
+ * <p>Units only estimate time. No client waits for expiry, so a slice with such work is followed by a pause that grows
+ * with the time that it really took. A mass expiry then takes longer on a slow or busy machine, but no more of its CPU.
  */
 public final class WorkBudget {
 
@@ -21,11 +26,22 @@ public final class WorkBudget {
     /** To read the header of this many entries is one unit. */
     private static final int READS_PER_UNIT = 4;
     private static final long SLICE_NANOS = 1_000_000L;
+    /** The pause after expiry is so many times as long as the work, which leaves expiry a quarter of a core. */
+    private static final int PAUSE_FACTOR = 3;
+    /** A slice may have included a pause of the process, which says nothing about its work. */
+    private static final long MAX_PAUSE_NANOS = 20_000_000L;
 
     private int left = WORK_PER_SLICE;
     private boolean begun;
     /** When the last slice that was begun ends or ended. Whoever waits for more work is woken then. */
     private long nextNanos = Deadlines.NEVER;
+
+    private @Nullable LongSupplier clock;
+
+    /** Sets the clock of {@link Now#nanos}, by which the budget sees how long work has taken. */
+    public void setClock(LongSupplier clock) {
+        this.clock = clock;
+    }
 
     /** Work units left in this slice. */
     public int left(Now now) {
@@ -48,6 +64,16 @@ public final class WorkBudget {
     /** Subtracts the work of reading the headers of so many entries. */
     public void spendOnReads(Now now, long count) {
         spend(now, 1 + (int) (count / READS_PER_UNIT));
+    }
+
+    /** Subtracts the work of hiding or freeing so many expired entries, which has just been done. */
+    public void spendOnExpiry(Now now, int count) {
+        spend(now, EXPIRY_WORK * count);
+        if (count > 0 && clock != null) {
+            long endedNanos = clock.getAsLong();
+            long pauseNanos = Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (endedNanos - now.nanos()));
+            nextNanos = Deadlines.later(nextNanos, endedNanos + pauseNanos);
+        }
     }
 
     /** When the next slice begins. */

@@ -224,6 +224,7 @@ public final class ExpiryConfirmation {
         });
         receivers.sendFreed(origin, true, dead);
         receivers.sendFreed(origin, false, lapsed);
-        budget.spend(now, 1 + WorkBudget.EXPIRY_WORK * (int) confirmed.size());
+        budget.spend(now, 1);
+        budget.spendOnExpiry(now, (int) confirmed.size());
     }
 }

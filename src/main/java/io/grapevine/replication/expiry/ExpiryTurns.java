@@ -39,7 +39,7 @@ public final class ExpiryTurns {
         int limit = Math.max(MIN_WORK, Math.min(MAX_WORK, budget.left(now))) / WorkBudget.EXPIRY_WORK;
         int count = map.expiry().advance(now, limit);
         isBehind = Deadlines.isDue(now.nanos(), map.expiry().nextNanos());
-        budget.spend(now, WorkBudget.EXPIRY_WORK * (isBehind ? limit : count));
+        budget.spendOnExpiry(now, isBehind ? limit : count);
         if (isBehind) {
             nextTurnNanos = budget.nextNanos();
         } else if (count > 0) {
