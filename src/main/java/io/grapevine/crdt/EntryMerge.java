@@ -97,8 +97,10 @@ final class EntryMerge {
     private Merge mergeEntry(Now now, VersionedEntry arrived, List<Dot> kills) {
         Dot dot = arrived.dot();
         // If the dot's entry is past its deadline, expire it first. It may keep its dot.
-        entries.unexpired(now, origins.entry(dot));
         Entry known = origins.entry(dot);
+        if (known != null && entries.unexpired(now, known) == null) {
+            known = origins.entry(dot);
+        }
         if (known == null && origins.state(dot) == State.DEAD) {
             return Merge.KNOWN;
         }
@@ -137,7 +139,8 @@ final class EntryMerge {
 
         // Find the other entries of the key. They may pass their TTL on.
         Entry rival = entries.unexpired(now, keys.find(keyHash, version));
-        List<Entry> others = siblings.others(now, keyHash, version);
+        List<Entry> others =
+                rival != null && keys.hasNoOther(rival) ? List.of() : siblings.others(now, keyHash, version);
         Ttl ttl = mergeTtl(now, version, rival, others, kills);
         if (known != null && !known.equals(rival)) {
             entries.markDead(now, known, RemovalCause.OUTRANKED, dot);

@@ -590,6 +590,11 @@ final class EntryStore implements EntrySlots.Owner {
         return wheel.nextNanos();
     }
 
+    /** Whether a live entry may be past its deadline. The wheel rounds deadlines up to a tick. */
+    boolean mayHaveOverdue(Now now) {
+        return Deadlines.isDue(now.nanos() + (1L << ExpiryWheel.TICK_BITS), wheel.nextNanos());
+    }
+
     long nextExpiryNanos() {
         return Deadlines.earlier(wheel.nextNanos(), Deadlines.earlier(expired.nextNanos(), emptied.nextNanos()));
     }

@@ -118,7 +118,9 @@ final class Siblings {
 
     /** The same for a merged key of which only the hash is known. */
     void expireDue(Now now, long keyHash) {
-        unexpired(now, keys.findAll(keyHash, entry -> entry.isExpired(now.nanos()) && !entry.isStrong()));
+        if (entries.mayHaveOverdue(now)) {
+            unexpired(now, keys.findAll(keyHash, entry -> entry.isExpired(now.nanos()) && !entry.isStrong()));
+        }
     }
 
     private List<Entry> unexpired(Now now, List<Entry> found) {

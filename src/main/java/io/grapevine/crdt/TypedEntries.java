@@ -295,6 +295,11 @@ public final class TypedEntries {
                 : null;
     }
 
+    /** Whether the entry's key has no other live entry. Copies none. */
+    public boolean isOnlyVersion(Entry entry) {
+        return entries.keys().hasNoOther(entry);
+    }
+
     /** Ends the entries of a merged key that are past their deadlines, before the expiry wheel reaches them. */
     public void expireDue(Now now, long keyHash) {
         siblings.expireDue(now, keyHash);

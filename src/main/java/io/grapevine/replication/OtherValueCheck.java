@@ -79,6 +79,9 @@ final class OtherValueCheck implements DeferredAcks.Check {
     }
 
     private static boolean showsOtherValue(Now now, OrMap map, Entry changed) {
+        if (map.typed().isOnlyVersion(changed)) {
+            return false;
+        }
         for (Entry version : map.typed().versions(changed.keyHash(), now.nanos())) {
             if (!version.dot().equals(changed.dot()) && !version.isEmptied()) {
                 ValueId other = map.values().idOf(version);

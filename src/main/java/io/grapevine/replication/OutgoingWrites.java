@@ -87,10 +87,10 @@ public final class OutgoingWrites {
 
     /** A write was made here. */
     public void onOwnWrite(Now now, MapChange change) {
-        onOwnChange(now, change, false);
+        replicate(now, change, false);
     }
 
-    private void onOwnChange(Now now, MapChange change, boolean endsLateWrite) {
+    private void replicate(Now now, MapChange change, boolean endsLateWrite) {
         reportCount++;
         Entry entry = change.entry();
         if (entry != null) {
@@ -321,7 +321,7 @@ public final class OutgoingWrites {
         if (write.isPlainValue()) {
             disseminator.setCancelledKey(key, write.timestamp());
         }
-        onOwnChange(now, new MapChange(key, null, dead, RemovalCause.REMOVED, null), true);
+        replicate(now, new MapChange(key, null, dead, RemovalCause.REMOVED, null), true);
     }
 
     /** An entry of another node has arrived, live or expired. Returns whether a removal has ended it. */

@@ -364,21 +364,28 @@ public final class DeltaReceiver {
         } else if (entry.contentTag() != touch.contentTag()) {
             entryFetcher.onAnnouncement(now, from, touch.announcement());
         } else {
-            touchKnown(now, from, touch.dot(), touch.touch(), touch.leftNanos(), touch.hops());
+            touchKnown(now, from, entry, touch.touch(), touch.leftNanos(), touch.hops());
         }
     }
 
     /** Gives an entry another ttl, if it is here and was not touched later. */
     public void touchKnown(Now now, Address from, Dot dot, long touch, long leftNanos, int hops) {
         Entry entry = map.dots().entry(dot);
-        boolean wasExpired = entry != null && entry.leftNanos(now.nanos()) == 0;
-        if (entry != null && touch > entry.touch()) {
-            vanished.onChanged(now, entry, leftNanos);
+        if (entry != null) {
+            touchKnown(now, from, entry, touch, leftNanos, hops);
         }
-        if (entry != null && wasExpired && touch > entry.touch()) {
+    }
+
+    private void touchKnown(Now now, Address from, Entry entry, long touch, long leftNanos, int hops) {
+        if (touch <= entry.touch()) {
+            return;
+        }
+        boolean wasExpired = entry.leftNanos(now.nanos()) == 0;
+        vanished.onChanged(now, entry, leftNanos);
+        if (wasExpired) {
             beforeMerge.accept(now, entry.version(touch, leftNanos));
         }
-        if (entry != null && touch > entry.touch() && map.merge(now, entry.version(touch, leftNanos), List.of()) == OrMap.Merge.LIVE) {
+        if (map.merge(now, entry.version(touch, leftNanos), List.of()) == OrMap.Merge.LIVE) {
             // A removal by prefix does not find expired entries, so one that returns counts as a late write.
             if (!wasExpired || !arrivals.test(now, entry.version(touch, leftNanos))) {
                 disseminator.forwardTouch(now, from, entry, hops);

@@ -60,6 +60,7 @@ public final class Disseminator {
 
     private final ReplicationSettings settings;
     private final OrMap map;
+    private final Key clockKey;
     private final PeerTable peerTable;
     private final Regions regions;
     private final ActivePeers activePeers;
@@ -76,6 +77,7 @@ public final class Disseminator {
             ActivePeers activePeers, ReplicationOutput wire, ReplicationCounters counters) {
         this.settings = settings;
         this.map = map;
+        clockKey = map.key(CLOCK_KEY);
         announcements = new Announcements(settings, map, regions, wire);
         this.peerTable = peerTable;
         this.regions = regions;
@@ -116,7 +118,7 @@ public final class Disseminator {
         boolean isLarge = entry != null && entry.largeValue() != null;
         boolean isDirect = isDirect() || isAwaited();
         long olderThan = endsBefore(change, key);
-        Entry kept = entry == null && change.cause() == RemovalCause.REMOVED ? map.live(key) : null;
+        Entry kept = entry == null && !endsLateWrite && change.cause() == RemovalCause.REMOVED ? map.live(key) : null;
         boolean keepsEntry = endsLateWrite || kept != null && kept.hasKey(key);
         int hops = ownHops();
         for (PeerState peerState : regions.chooseNear(isDirect ? Integer.MAX_VALUE : settings.fanout())) {
@@ -224,10 +226,9 @@ public final class Disseminator {
         if (!isAwaited()) {
             return;
         }
-        Key key = map.key(CLOCK_KEY);
         for (PeerState peerState : regions.chooseNear(Integer.MAX_VALUE)) {
             if (peerState.isWaitedFor()) {
-                activePeers.offerOwn(now, peerState, PendingChange.clockUpdate(key));
+                activePeers.offerOwn(now, peerState, PendingChange.clockUpdate(clockKey));
             }
         }
     }

@@ -5,6 +5,7 @@ import io.grapevine.base.Now;
 import io.grapevine.replication.common.ReplicationCounters;
 import io.grapevine.replication.common.ReplicationSettings;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -172,12 +173,15 @@ public final class PeerDelays {
 
     /** With this node, the peers that have kept it waiting no longer than this are a majority of the members. */
     private long medianWaitNanos() {
-        long[] waits = peers.stream()
-                .filter(PeerDelays::isCompared)
-                .mapToLong(peer -> peer.waitNanos)
-                .sorted()
-                .toArray();
-        return waits.length == 0 ? 0 : waits[(waits.length - 1) / 2];
+        long[] waits = new long[peers.size()];
+        int count = 0;
+        for (PeerState peer : peers) {
+            if (isCompared(peer)) {
+                waits[count++] = peer.waitNanos;
+            }
+        }
+        Arrays.sort(waits, 0, count);
+        return count == 0 ? 0 : waits[(count - 1) / 2];
     }
 
     /** A peer that is loading or cut off delays no write. One on standby would, if it returned. */
