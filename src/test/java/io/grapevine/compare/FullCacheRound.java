@@ -138,7 +138,9 @@ final class FullCacheRound {
             pause(untilBaseline);
             traffic.takeTally();
             double baselineCores = cores(servers, BASELINE);
-            figures.accept("the slowest call before a mass expiry, ms", traffic.takeTally().slowestNanos() / 1e6);
+            figures.accept(
+                    "the slowest call before a mass expiry, ms",
+                    traffic.takeTally().slowestNanos() / 1e6);
             long startNanos = System.nanoTime();
             long cpuNanos = servers.cpuNanos();
             // The clients have renewed a few of them, and Redis hardly looks for the last ones.

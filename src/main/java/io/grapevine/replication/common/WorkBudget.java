@@ -25,6 +25,7 @@ public final class WorkBudget {
     public static final int EXPIRY_WORK = 2;
     /** To read the header of this many entries is one unit. */
     private static final int READS_PER_UNIT = 4;
+
     private static final long SLICE_NANOS = 1_000_000L;
     /** The pause after expiry is so many times as long as the work, which leaves expiry a quarter of a core. */
     private static final int PAUSE_FACTOR = 3;

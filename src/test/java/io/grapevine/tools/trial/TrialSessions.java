@@ -29,6 +29,7 @@ final class TrialSessions implements AutoCloseable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final CompletableFuture<Void> running;
     private final LongSummaryStatistics entryCounts = new LongSummaryStatistics();
+    private final long beganNanos = System.nanoTime();
     private long writtenCount;
 
     /** Returns when all sessions exist, with deadlines that are spread evenly over one TTL. */
@@ -36,18 +37,17 @@ final class TrialSessions implements AutoCloseable {
         this.node = node;
         this.prefix = prefix;
         while (writtenCount < COUNT) {
-            writeBatch(COUNT, 1 + TTL_MILLIS * writtenCount / COUNT);
+            writeBatch(COUNT);
         }
         running = CompletableFuture.runAsync(this::replaceExpired, task -> new Thread(task, "trial-sessions").start());
     }
 
     private void replaceExpired() {
-        long beganNanos = System.nanoTime();
         try {
             while (COUNT > 0 && !ended.await(PAUSE_MILLIS, TimeUnit.MILLISECONDS)) {
-                long dueCount = COUNT + COUNT * ((System.nanoTime() - beganNanos) / 1_000_000) / TTL_MILLIS;
+                long dueCount = COUNT + COUNT * passedMillis() / TTL_MILLIS;
                 while (writtenCount < dueCount) {
-                    writeBatch(dueCount, TTL_MILLIS);
+                    writeBatch(dueCount);
                 }
                 entryCounts.accept(node.entryCount());
             }
@@ -56,8 +56,14 @@ final class TrialSessions implements AutoCloseable {
         }
     }
 
-    private void writeBatch(long dueCount, long ttlMillis) {
+    private long passedMillis() {
+        return (System.nanoTime() - beganNanos) / 1_000_000;
+    }
+
+    /** The deadlines follow a fixed schedule, so that the time of the first load does not lower the count for good. */
+    private void writeBatch(long dueCount) {
         long endCount = Math.min(dueCount, writtenCount + BATCH);
+        long ttlMillis = Math.max(1, TTL_MILLIS * endCount / COUNT - passedMillis());
         String body = LongStream.range(writtenCount, endCount)
                 .mapToObj(number -> "{\"key\":\"" + prefix + number + "\",\"value\":\"" + VALUE + "\"}")
                 .collect(Collectors.joining(",", "{\"entries\":[", "]}"));
