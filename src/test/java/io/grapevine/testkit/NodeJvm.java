@@ -59,7 +59,7 @@ final class NodeJvm {
         String options = System.getProperty("grapevine.jvmOptions");
         List<String> command = java();
         if (options != null) {
-            command.addAll(List.of(options.split(" ")));
+            command.addAll(List.of(options.split(" +")));
         } else {
             command.addAll(quickStart());
             if (version.stream().anyMatch(argument -> argument.startsWith(JAR.toString()))) {
