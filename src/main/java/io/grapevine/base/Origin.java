@@ -1,6 +1,7 @@
 package io.grapevine.base;
 
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /**
@@ -45,11 +46,6 @@ public record Origin(long high, long low) implements Comparable<Origin> {
     /** 32 lower-case hexadecimal digits. */
     @Override
     public String toString() {
-        return hex(high) + hex(low);
-    }
-
-    private static String hex(long bits) {
-        String digits = Long.toHexString(bits);
-        return "0".repeat(16 - digits.length()) + digits;
+        return HexFormat.of().toHexDigits(high) + HexFormat.of().toHexDigits(low);
     }
 }

@@ -9,6 +9,7 @@ import io.grapevine.node.TypedCopies;
 import io.grapevine.store.block.EntryKind;
 import io.grapevine.store.block.Key;
 import io.grapevine.types.TypedValue;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,13 @@ public final class EntryReader {
     /** Reads an entry without other copies of its value: one that has ended, or that has just replaced all copies. */
     public CacheEntry readAlone(Entry entry, long nanos) {
         return new CacheEntry(entry, nanos, time, entry.kind() == EntryKind.TYPED ? merged(List.of(entry), nanos) : null);
+    }
+
+    /** As {@link #readAlone}, for a counter whose sum is known, so that its text needs no decoding. */
+    CacheEntry readCounter(Entry entry, long sum, long nanos) {
+        MergedValue counter = merged(List.of(entry), nanos);
+        counter.setText(Long.toString(sum).getBytes(StandardCharsets.US_ASCII));
+        return new CacheEntry(entry, nanos, time, counter);
     }
 
     /**

@@ -113,6 +113,10 @@ final class EntryWriter {
     /** As {@link Cache#increment(String, long, java.time.Duration)}, if the precondition and the bounds allow it. */
     WriteResult increment(Node node, Now now, Key key, EntryWrite write) {
         Precondition precondition = write.options.precondition();
+        WriteResult added = precondition == Precondition.NONE ? values.tryAdd(node, now, key, write) : null;
+        if (added != null) {
+            return added;
+        }
         if (precondition != Precondition.NONE || write.kind == EntryWrite.Kind.BOUNDED_INCREMENT) {
             CacheEntry shown = entries.shown(node.staging().peek(now, key), now.nanos());
             if (!precondition.allows(shown) || leavesBounds(shown, write)) {

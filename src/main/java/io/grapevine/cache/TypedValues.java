@@ -22,6 +22,7 @@ import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.TypedValue;
 import io.grapevine.types.Write;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -246,6 +247,31 @@ public final class TypedValues {
     }
 
     // ---- for Cache and WriteBatch, under the node's lock
+
+    /**
+     * Adds to a merged counter without decoding it.
+     *
+     * @return null if nothing was done, because the counter has to be decoded or the sum would leave the write's bounds
+     */
+    @Nullable WriteResult tryAdd(Node node, Now now, Key key, EntryWrite write) {
+        Entry copy = map.isStrong(key) ? null : onlyCopy(key, now.nanos(), TypedValue.Type.COUNTER);
+        if (copy == null) {
+            return null;
+        }
+        cache.owners().oneWriter().beforeWrite();
+        long timestamp = TypedCopies.tick(map, now, copy);
+        int offset = copy.valueOffset();
+        byte[] block = edit.add(copy.block(), offset, map.self(), timestamp, CounterValue.NAME, write.amount);
+        long sum = edit.number();
+        if (block == null
+                || sum < write.min
+                || sum > write.max
+                || !cache.settings().isSurelySmall(TypedValue.Type.COUNTER, block.length - offset)) {
+            return null;
+        }
+        Entry written = node.typedWrites().replace(now, key, copy, Arrays.copyOfRange(block, offset, block.length));
+        return new WriteResult(WriteResult.Status.REPLACED, cache.entries().readCounter(written, sum, now.nanos()));
+    }
 
     /** Removes all elements of the value that the key shows. */
     WriteResult clear(Node node, Now now, Key key, CacheEntry shown) {

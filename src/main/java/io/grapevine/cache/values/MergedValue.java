@@ -160,6 +160,11 @@ public final class MergedValue {
         return false;
     }
 
+    /** Takes what {@link #text} would render from a caller that has it already. */
+    public void setText(byte[] rendered) {
+        text = rendered;
+    }
+
     /** The value as text or JSON. */
     public byte[] text() {
         byte[] rendered = text;
