@@ -67,6 +67,9 @@ final class FullCacheCommand extends Comparison {
     @Option(names = "--rounds", defaultValue = "3", description = "How often each cell is measured.")
     private int rounds;
 
+    @Option(names = "--redis-once", description = "Measures Redis only in the first round.")
+    private boolean isRedisOnce;
+
     @Option(names = "--seconds", defaultValue = "6", description = "For how long a throughput is measured.")
     private double seconds;
 
@@ -96,7 +99,7 @@ final class FullCacheCommand extends Comparison {
                 if (isRolling) {
                     measureRollingRestart(namespaces);
                 } else {
-                    measureRows(namespaces);
+                    measureRows(namespaces, round == 0 || !isRedisOnce);
                 }
             }
         }
@@ -110,10 +113,10 @@ final class FullCacheCommand extends Comparison {
                         jar.getFileName(),
                         Runtime.version().feature(),
                         memoryBytes() >> 20,
-                        hasRedis() ? " Redis " + redisVersion() + "." : ""));
+                        hasRedis() ? " Redis " + redisVersion() + (isRedisOnce ? ", in one round." : ".") : ""));
     }
 
-    private void measureRows(Namespaces namespaces) throws IOException, InterruptedException {
+    private void measureRows(Namespaces namespaces, boolean isRedisDue) throws IOException, InterruptedException {
         if (sides.contains(Side.GRAPEVINE)) {
             new FullCacheRound(
                             isTight -> pods(namespaces, isTight ? tightCacheBytes() : cacheBytes()),
@@ -121,7 +124,7 @@ final class FullCacheCommand extends Comparison {
                             column(GrapevineCopies.NAME))
                     .run();
         }
-        if (hasRedis()) {
+        if (hasRedis() && isRedisDue) {
             // Only the load generator has a JIT compiler.
             FullCacheRound.Plan plan = plan(Math.min(warmUpSeconds, seconds));
             new FullCacheRound(isTight -> new SessionRedis(namespaces, redis), plan, column("Redis")).run();
