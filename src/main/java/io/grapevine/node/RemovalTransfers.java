@@ -8,6 +8,7 @@ import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.NodeMessage;
+import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.protocol.RemovalsMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.RosterMessage;
@@ -233,7 +234,12 @@ final class RemovalTransfers {
         target.next = null;
         boolean hasCopy = target.hasCopy || retained.hasRead(slice.next(), 0);
         RemovalsMessage.Type type = hasCopy ? RemovalsMessage.Type.UPDATE : RemovalsMessage.Type.PART;
-        streams.send(target.stream, new RemovalsMessage(type, slice.records()));
+        MemberRecord peer = membership.peer(target.origin);
+        boolean mayPack =
+                peer != null && Math.min(peer.level(), membership.self().level()) > ProtocolLevel.PREVIOUS;
+        streams.send(
+                target.stream,
+                mayPack ? RemovalsMessage.packed(type, slice.records()) : new RemovalsMessage(type, slice.records()));
         target.sent = slice.next();
         target.progressNanos = now.nanos();
         target.dueNanos = now.nanos() + (retained.hasRead(slice.next(), retained.version()) ? BATCH_NANOS : 0);

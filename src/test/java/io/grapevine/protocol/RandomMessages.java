@@ -196,7 +196,7 @@ public final class RandomMessages {
                 yield new RosterMessage(type, random.nextLong() >>> 16, ByteBuffer.wrap(roster));
             }
             case REMOVALS -> new RemovalsMessage(RemovalsMessage.Type.values()[random.nextInt(4)],
-                    LongBuffer.wrap(random.longs(2L * random.nextInt(20)).toArray()));
+                    LongBuffer.wrap(random.longs(2L * random.nextInt(20)).toArray()), random.nextBoolean());
             case PATH -> new PathMessage(PathMessage.Type.values()[random.nextInt(4)], random.nextInt(300));
         };
     }
