@@ -21,6 +21,7 @@ import io.grapevine.store.eviction.VictimSampler;
 import io.grapevine.store.order.KeyOrders;
 import io.grapevine.store.order.LazyIndex;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -569,6 +570,14 @@ final class EntryStore implements EntrySlots.Owner {
     /** Loads expired entries into the processor's cache, before they are freed. */
     void prefetchExpired(Origin origin, LongRangeSet numbers) {
         prefetched = expired.stored().look(origins.orEmpty(origin).slotsOf(numbers));
+    }
+
+    /** Loads the live entries of dots into the processor's cache, with what their removal changes. */
+    void prefetchRemoval(List<Dot> dots) {
+        int[] found = new int[dots.size()];
+        Arrays.setAll(found, index -> origins.orEmpty(dots.get(index).origin()).live().get(dots.get(index).number()));
+        long[] hashes = slots.keyHashes(found);
+        prefetched = wheel.look(found) + removalLog.look(hashes) + keys.look(hashes, found);
     }
 
     private void trimEmptied(Now now, int limit) {

@@ -4,6 +4,7 @@ import io.grapevine.base.LargeValue;
 import io.grapevine.base.LongRangeSet;
 import io.grapevine.base.Origin;
 import io.grapevine.store.DigestTree;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,11 @@ public final class Prefetch {
     /** Loads expired entries that are about to be freed. For the writing thread. */
     public void expired(Origin origin, LongRangeSet numbers) {
         store.prefetchExpired(origin, numbers);
+    }
+
+    /** Loads the entries of dots that are about to die. For the writing thread. */
+    public void removal(List<Dot> dots) {
+        store.prefetchRemoval(dots);
     }
 
     /** The large value at a place, or another one, or null. Only to prefetch parts of it. Thread-safe. */

@@ -129,6 +129,15 @@ public final class EntrySlots<E extends StoredEntry> {
         return longAt(slot, KEY_HASH);
     }
 
+    /** The hashes of the keys in some slots; 0 for {@link Pages#NONE}. No read has to wait for another one. */
+    public long[] keyHashes(int[] found) {
+        long[] hashes = new long[found.length];
+        for (int i = 0; i < found.length; i++) {
+            hashes[i] = found[i] == NONE ? 0 : keyHash(found[i]);
+        }
+        return hashes;
+    }
+
     /** Copies the entry in a slot. A reader must not use the result unless the version {@link #isCurrent} afterwards; it is null only if that is not so. */
     @Nullable E tryRead(int slot) {
         byte[] page = pages.page(slot);

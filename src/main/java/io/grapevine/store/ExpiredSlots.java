@@ -94,12 +94,7 @@ public final class ExpiredSlots<E extends StoredEntry> {
 
     /** The same for entries that are about to be removed. Slots may be {@link Pages#NONE}. */
     public long look(int[] found) {
-        long read = byKeyHash.read(found);
-        long[] keyHashes = new long[found.length];
-        for (int i = 0; i < found.length; i++) {
-            keyHashes[i] = found[i] == NONE ? 0 : slots.keyHash(found[i]);
-        }
-        return read + look(keyHashes);
+        return byKeyHash.read(found) + look(slots.keyHashes(found));
     }
 
     /** The entry that has been queued longest; null if the queue is empty. */

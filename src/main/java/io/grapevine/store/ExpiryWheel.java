@@ -117,6 +117,23 @@ public final class ExpiryWheel<E extends StoredEntry> {
         return Arrays.copyOf(hashes, count);
     }
 
+    /** Prefetches the neighbours of entries that are about to be cancelled. Slots may be {@link Pages#NONE}. */
+    public long look(int[] found) {
+        long read = 0;
+        for (int entry : found) {
+            int slot = entry == NONE ? -1 : entries.wheelList(entry);
+            // The numbers above those of the wheel mark expired entries, whose links may be out of date.
+            if (slot >= 0 && slot < heads.length) {
+                read += lookAtLinks(entries.wheelPrevious(entry)) + lookAtLinks(entries.wheelNext(entry));
+            }
+        }
+        return read;
+    }
+
+    private long lookAtLinks(int entry) {
+        return entry == NONE ? 0 : entries.wheelNext(entry);
+    }
+
     /**
      * Finds an entry that expires sooner than most.
      *

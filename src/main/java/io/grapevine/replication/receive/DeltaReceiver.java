@@ -127,8 +127,8 @@ public final class DeltaReceiver {
     }
 
     /**
-     * Loads what these writes will replace into the processor's cache. Memory that was not used lately is slow to read, but many reads can be on their way at once
-     * ({@code Prefetch.entries}).
+     * Loads what these writes will replace, and what was evicted, into the processor's cache. Memory that was not used
+     * lately is slow to read, but many reads can be on their way at once ({@code Prefetch.entries}).
      */
     public void prefetch(List<Item> items) {
         if (items.size() < 2) {
@@ -136,15 +136,21 @@ public final class DeltaReceiver {
         }
         long[] hashes = new long[items.size()];
         int count = 0;
+        List<Dot> evicted = new ArrayList<>(0);
         try {
             for (Item item : items) {
                 if (item instanceof Write write) {
                     hashes[count++] = map.keyHash(write.version());
+                } else if (item instanceof Deaths deaths && deaths.cause() == RemovalCause.EVICTED) {
+                    evicted.addAll(deaths.dots());
                 }
             }
         } catch (RuntimeException e) {
             // Whoever applies this change reports it.
             return;
+        }
+        if (evicted.size() > 1) {
+            map.prefetch().removal(evicted);
         }
         if (count > 1) {
             long[] written = count == hashes.length ? hashes : Arrays.copyOf(hashes, count);

@@ -148,6 +148,7 @@ public final class VictimSampler<E extends StoredEntry> {
         long[] hashes = Arrays.copyOf(lowest, Math.min(chosenCount, remembered));
         int[] found = new int[hashes.length];
         looked += shared.look(hashes, found) + prefetch.applyAsLong(hashes) + DigestTree.look(slots, found);
+        looked += wheel.look(found);
     }
 
     private void sample(RandomGenerator random, Candidates<E> candidates, int samples) {
