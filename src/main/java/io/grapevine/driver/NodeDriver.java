@@ -530,10 +530,12 @@ public final class NodeDriver implements GossipLoopHandler, StreamHandler {
     /** Reads the clock, and handles a pause of the process before any other input. */
     private Now enter() {
         Now now = clock.now();
+        if (NodeStatus.areSocketsUnread(now.nanos(), pauseDetector.pauseNanos())) {
+            staleness.onPause(now);
+        }
         long stoodStillNanos = pauseDetector.pausedNanos(now.nanos());
         if (stoodStillNanos > 0) {
             epoch++;
-            staleness.onPause(now);
             counters.pauses.increment();
             counters.pausedNanos.add(stoodStillNanos);
             counters.datagramsDiscarded.add(datagrams.discardWaiting());

@@ -36,6 +36,12 @@ public record NodeStatus(
         long backlogUntilNanos,
         boolean releasesClients) {
 
+    /**
+     * The sockets count as unread this long before the process counts as paused. That is more than the time in which a
+     * FIN passes for a half close, so a client with a timeout of one second is seen to give up after any pause.
+     */
+    private static final long UNREAD_EARLIER_NANOS = 200_000_000L;
+
     /** How far the node's stop has come. */
     public enum Stop {
         NONE,
@@ -81,10 +87,15 @@ public record NodeStatus(
      * was none of late. An event loop may resume before the gossip loop has noticed the pause.
      */
     public long recentPauseAt(long nanos) {
-        if (Deadlines.isDue(nanos, pauseNanos)) {
+        if (areSocketsUnread(nanos, pauseNanos)) {
             return pauseNanos;
         }
         return Deadlines.isDue(nanos, backlogUntilNanos) ? Deadlines.NEVER : backlogUntilNanos;
+    }
+
+    /** Whether the gossip loop has stood still for so long that requests may be old when they are read. */
+    public static boolean areSocketsUnread(long nanos, long pauseNanos) {
+        return Deadlines.isDue(nanos + UNREAD_EARLIER_NANOS, pauseNanos);
     }
 
     /** What the readiness probe answers: a node that drains or is on standby is ready, but should get no clients. */

@@ -212,6 +212,19 @@ final class AdmissionTest {
     }
 
     @Test
+    void aPauseOfNearlyASecondCountsToo() {
+        driver.beginLoop();
+        driver.awaitStaleness();
+        nanos.addAndGet(Node.PAUSE_NANOS * 9 / 10);
+        Write beforeTheLoop = new Write().begin();
+        driver.onIteration();
+        Write afterTheLoop = new Write().begin();
+
+        assertThat(beforeTheLoop.decisions).containsExactly(Decision.AWAIT_POLL);
+        assertThat(afterTheLoop.decisions).containsExactly(Decision.AWAIT_POLL);
+    }
+
+    @Test
     void aHeavyWriteTakesATurnAlthoughThePeersKeepUp() {
         assertThat(new Write().begin().decisions).containsExactly(Decision.RUN);
         Write patch = new Write();

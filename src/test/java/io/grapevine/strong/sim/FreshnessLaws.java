@@ -93,6 +93,12 @@ final class FreshnessLaws {
         holds(84_000_646, FreshnessOperator::run);
     }
 
+    /** With this seed, a client gives up on a put after a second, just after its node has stood still for 958 ms. */
+    @Test
+    void aCloseRightAfterAShortPauseIsNoHalfClose() {
+        holds(87_000_074, FreshnessOperator::run);
+    }
+
     /** The first 25 s let the document and the set outgrow a datagram, so that they travel as differences. */
     @Test
     void busyValuesDoNotMakeANodeBehindASlowLinkStale() {
