@@ -57,6 +57,15 @@ public final class RespClient implements AutoCloseable {
         return ask(line.split(" "));
     }
 
+    /** As {@link #run}, for a client that may get invalidations at any time, also of writes from before. */
+    String runBesidePushes(String line) throws IOException {
+        String reply = run(line);
+        while (reply.startsWith(">")) {
+            reply = reply();
+        }
+        return reply;
+    }
+
     /** The answer to a command that answers a number, such as {@code TTL}. */
     long number(String line) throws IOException {
         String reply = run(line);

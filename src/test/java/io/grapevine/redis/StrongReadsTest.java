@@ -209,9 +209,12 @@ final class StrongReadsTest {
             try (RespClient client = client(1)) {
                 client.run("HELLO 3");
                 for (String queued : List.of("MULTI", command, "GET q:connection", "SET q:connection 1")) {
-                    client.run(queued);
+                    client.runBesidePushes(queued);
                 }
-                assertThat(client.run("EXEC")).as(command).doesNotContain(CommandException.FAILED).endsWith("+OK]");
+                assertThat(client.runBesidePushes("EXEC"))
+                        .as(command)
+                        .doesNotContain(CommandException.FAILED)
+                        .endsWith("+OK]");
             }
         }
     }
