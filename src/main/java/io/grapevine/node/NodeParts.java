@@ -74,7 +74,7 @@ final class NodeParts {
                 payloadBytes, settings.maxBytes(), settings.eviction());
         replication = new Replication(replicationSettings, map, random, streams::nextNumber, now);
         endedValues = new EndedValues(map, replication.writes().removals(), now);
-        transfers = new RemovalTransfers(replication.writes().removals(), replication.moves(), membership, streams);
+        transfers = new RemovalTransfers(replication, membership, streams);
         seams = new Seams(new WriteTarget(map, replication, endedValues) {});
         memoryGuard = new MemoryGuard(map, seams, replication.expiry()::absentNames, settings.maxBytes(),
                 settings.eviction());

@@ -8,13 +8,14 @@ import io.grapevine.base.Origin;
 import io.grapevine.membership.Membership;
 import io.grapevine.protocol.MemberRecord;
 import io.grapevine.protocol.NodeMessage;
-import io.grapevine.protocol.ProtocolLevel;
 import io.grapevine.protocol.RemovalsMessage;
 import io.grapevine.protocol.ReplicationMessage.Gossip;
 import io.grapevine.protocol.RosterMessage;
 import io.grapevine.replication.Removals;
+import io.grapevine.replication.Replication;
 import io.grapevine.replication.RetainedRemovals;
 import io.grapevine.replication.RetainedRemovals.Cursor;
+import io.grapevine.replication.common.PeerLevels;
 import io.grapevine.replication.send.PendingMoves;
 import java.nio.LongBuffer;
 import java.util.ArrayList;
@@ -74,6 +75,7 @@ final class RemovalTransfers {
     private final Removals removals;
     private final RetainedRemovals retained;
     private final PendingMoves moves;
+    private final PeerLevels levels;
     private final Membership membership;
     private final NodeStreams streams;
     private final List<Target> targets = new ArrayList<>();
@@ -83,10 +85,11 @@ final class RemovalTransfers {
     private boolean areTargetsCurrent;
     private boolean isStarting = true;
 
-    RemovalTransfers(Removals removals, PendingMoves moves, Membership membership, NodeStreams streams) {
-        this.removals = removals;
+    RemovalTransfers(Replication replication, Membership membership, NodeStreams streams) {
+        this.removals = replication.writes().removals();
         this.retained = removals.retained();
-        this.moves = moves;
+        this.moves = replication.moves();
+        this.levels = replication.levels();
         this.membership = membership;
         this.streams = streams;
     }
@@ -234,9 +237,7 @@ final class RemovalTransfers {
         target.next = null;
         boolean hasCopy = target.hasCopy || retained.hasRead(slice.next(), 0);
         RemovalsMessage.Type type = hasCopy ? RemovalsMessage.Type.UPDATE : RemovalsMessage.Type.PART;
-        MemberRecord peer = membership.peer(target.origin);
-        boolean mayPack =
-                peer != null && Math.min(peer.level(), membership.self().level()) > ProtocolLevel.PREVIOUS;
+        boolean mayPack = levels.readsPackedRemovals(target.origin);
         streams.send(
                 target.stream,
                 mayPack ? RemovalsMessage.packed(type, slice.records()) : new RemovalsMessage(type, slice.records()));

@@ -31,6 +31,11 @@ public final class PeerLevels {
 
     /** Whether a peer reads {@code TouchQuery} and {@code FreedDots}. */
     public boolean comparesTouches(Origin peer) {
-        return sharedWith(peer) > ProtocolLevel.PREVIOUS;
+        return sharedWith(peer) >= 1;
+    }
+
+    /** Whether a peer reads the records of removals with packed timestamps. */
+    public boolean readsPackedRemovals(Origin peer) {
+        return sharedWith(peer) >= 1;
     }
 }
