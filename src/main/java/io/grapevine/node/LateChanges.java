@@ -132,8 +132,16 @@ final class LateChanges {
                 && map.values().compare(tombstone, version) > 0;
     }
 
-    /** A version of a value that merges has arrived from another node, live or expired. */
+    /** A version has arrived from another node, live or expired. */
     void afterMerge(Now now, Entry merged) {
+        if (merged.kind() == EntryKind.TYPED) {
+            afterTypedMerge(now, merged);
+        } else if (merged.isLive()) {
+            applyMissedTouch(now, merged);
+        }
+    }
+
+    private void afterTypedMerge(Now now, Entry merged) {
         Dot dot = merged.dot();
         boolean isExpired = !merged.isLive();
         applyRemovedTouch(now, merged, isExpired);
@@ -143,9 +151,7 @@ final class LateChanges {
         }
         List<Entry> before = beforeArrival;
         beforeArrival = null;
-        long missedTouch = arrived.isEmptied() ? 0 : shortened.missedTouch(now, arrived);
-        if (missedTouch != 0) {
-            outgoing.retouch(now, arrived, missedTouch, now.nanos());
+        if (!arrived.isEmptied() && applyMissedTouch(now, arrived)) {
             return;
         }
         List<Entry> versions = map.copies(arrived, now.nanos());
@@ -156,6 +162,15 @@ final class LateChanges {
                     : before.stream().filter(arrived::isSameType).toList();
             correct(now, map.keyAt(arrived.address()), TypedCopies.mergeIfReadable(checked));
         }
+    }
+
+    /** Lets a version expire if it has missed a shorter TTL that has run out. Returns whether it has. */
+    private boolean applyMissedTouch(Now now, Entry arrived) {
+        long touch = shortened.missedTouch(now, arrived);
+        if (touch != 0) {
+            outgoing.retouch(now, arrived, touch, now.nanos());
+        }
+        return touch != 0;
     }
 
     /** Gives a version the last touch of its collection, if that was removed or emptied before the version arrived. */

@@ -10,8 +10,8 @@ import io.grapevine.replication.Removals;
 import io.grapevine.replication.Removals.Kind;
 
 /**
- * Records the touches that shorten the TTL of a value while a member is absent. That member may change the value, and
- * the change has to get the shorter TTL. The expired entry passes it on, but a restarted node lacks that entry.
+ * Records the touches that shorten the TTL of a value while a member is absent. The version that this member brings
+ * back has to get the shorter TTL. The expired entry passes it on, but a restarted node can lack that entry.
  */
 final class ShortenedTtls {
 

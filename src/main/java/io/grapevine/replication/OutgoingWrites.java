@@ -280,7 +280,10 @@ public final class OutgoingWrites {
         replication.replies().onOwnChange(now);
     }
 
-    /** Sets who hears of versions of values that merge when they have arrived, live or expired. It may write. */
+    /**
+     * Sets who hears of versions of values that merge when they have arrived, live or expired. While there are retained
+     * records, it hears of plain values too. It may write.
+     */
     public void setMergedListener(BiConsumer<Now, Entry> listener) {
         mergedListener = listener;
     }
@@ -334,7 +337,8 @@ public final class OutgoingWrites {
         if (isLive) {
             spared.onLive(now, arrived, arrived.timestamp());
         }
-        if (arrived.kind() == EntryKind.TYPED) {
+        if (arrived.kind() == EntryKind.TYPED
+                || arrived.isPlainValue() && !removals.retained().isEmpty()) {
             Entry version = map.dots().entry(arrived.dot());
             if (version != null) {
                 mergedListener.accept(now, version);
