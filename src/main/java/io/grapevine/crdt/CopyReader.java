@@ -12,6 +12,11 @@ public interface CopyReader {
     /** Null if this release cannot read the copy. */
     @Nullable VersionContext contextOf(EntryBlock copy);
 
+    /** When the put that began the value of a copy was really made, whatever its rank; 0 if the copy does not tell. */
+    default long putTimestamp(EntryBlock copy) {
+        return 0;
+    }
+
     /** Reads the value of a copy that has come as bytes, if it is a large one; null if not. That depends only on the value, so that all nodes agree. */
     default @Nullable LargeValue largeValue(EntryBlock copy) {
         return null;

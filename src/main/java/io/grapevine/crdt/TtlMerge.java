@@ -3,6 +3,7 @@ package io.grapevine.crdt;
 import io.grapevine.base.Deadlines;
 import io.grapevine.base.Now;
 import io.grapevine.base.ValueId;
+import io.grapevine.store.block.EntryKind;
 
 /**
  * Decides which TTL a version of a key has after it has met another one. A value has the TTL of the latest request that
@@ -45,7 +46,7 @@ final class TtlMerge {
         }
         ValueId id = values.idOf(version);
         ValueId otherId = values.idOf(other);
-        if (!version.isEmptied() && takesTouch(id, own, otherId, theirs)) {
+        if (!version.isEmptied() && takesTouch(version, id, own, otherId, theirs)) {
             return own.adopt(theirs);
         } else if (replaces || own.hasExpired(now) || !id.isSameValue(otherId) || values.compare(version, other) != 0) {
             return own;
@@ -84,8 +85,15 @@ final class TtlMerge {
                 : own;
     }
 
-    private static boolean takesTouch(ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
-        return theirs.overrides(own, id) && (id.isSameValue(otherId) || isKeptFrom(id, own, otherId, theirs));
+    private boolean takesTouch(Version version, ValueId id, Ttl own, ValueId otherId, Ttl theirs) {
+        return theirs.overrides(own, id)
+                && (id.isSameValue(otherId) || isKeptFrom(id, own, otherId, theirs) && !isSetSincePut(version, own));
+    }
+
+    /** A document knows the real time of its put, so it leaves no doubt about a TTL that is later than its rank. */
+    private boolean isSetSincePut(Version version, Ttl own) {
+        long put = version.kind() == EntryKind.TYPED ? values.reader().putTimestamp(version) : 0;
+        return put != 0 && !Ttl.isInherited(put, own.touch());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.grapevine.crdt.OrMap;
 import io.grapevine.crdt.Version;
 import io.grapevine.store.block.EntryBlock;
 import io.grapevine.store.block.EntryKind;
+import io.grapevine.types.DocumentValue;
 import io.grapevine.types.InvalidValueException;
 import io.grapevine.types.StablePatch;
 import io.grapevine.types.TypedValue;
@@ -80,6 +81,14 @@ public final class TypedCopies {
             } catch (InvalidValueException e) {
                 return null;
             }
+        }
+
+        @Override
+        public long putTimestamp(EntryBlock copy) {
+            return typeOf(copy) == TypedValue.Type.DOCUMENT
+                            && mergeIfReadable(List.of(copy)) instanceof DocumentValue document
+                    ? document.putTimestamp()
+                    : 0;
         }
 
         @Override

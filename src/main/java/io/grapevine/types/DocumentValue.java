@@ -76,12 +76,18 @@ public final class DocumentValue extends TypedValue {
         return Type.DOCUMENT;
     }
 
-    /** A merge patch creates an object that other nodes can create too, and additions to a number merge. */
     @Override
     public boolean isReplacedBy(Write write) {
+        return putTimestamp() == write.timestamp();
+    }
+
+    /**
+     * The timestamp of the write that has set the whole document; 0 if there is none. A merge patch creates an object
+     * that other nodes can create too, and additions to a number merge.
+     */
+    public long putTimestamp() {
         DocumentNode root = root();
-        return root != null && root.writtenAt() == write.timestamp() && !root.isShared()
-                && root.content().sum() == null;
+        return root == null || root.isShared() || root.content().sum() != null ? 0 : root.writtenAt();
     }
 
     /** The whole document; null if there is none. */

@@ -78,7 +78,9 @@ final class MergedOperatorLaws {
         "71000198, a session waited for an expired write of which the restarted nodes had no trace",
         "72000581, a removed field came back in a copy that had only lost another field",
         "76000474, a node that was cut off 5 s after its start backdated a set to before a put from before that start",
-        "82000505, restarted nodes gave the late change of an expired counter its long TTL back"
+        "82000505, restarted nodes gave the late change of an expired counter its long TTL back",
+        "87200180, a stale edit of a document that was touched since took the TTL of a patch which it had overwritten",
+        "87200213, restarted nodes gave an expired string its long TTL back"
     })
     void aSeedWithRestartsDuringCutsThatOnceFailedHolds(long seed, String bug) {
         assertThatCode(() -> holds(seed, MergedOperator::runWithRestartsDuringCuts)).as(bug).doesNotThrowAnyException();
