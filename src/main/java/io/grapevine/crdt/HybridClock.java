@@ -129,6 +129,14 @@ public final class HybridClock {
         return timestamp | FIRST_TTL_BITS;
     }
 
+    /** The next lower touch, which is a {@linkplain #firstTtl first TTL} only if the given one is. */
+    static long touchBefore(long touch) {
+        if (isFirstTtl(touch)) {
+            return touch - MAX_STEP;
+        }
+        return isFirstTtl(touch - 1) ? touch - 2 : touch - 1;
+    }
+
     static boolean isFirstTtl(long touch) {
         return (touch & FIRST_TTL_BITS) == FIRST_TTL_BITS;
     }

@@ -118,7 +118,7 @@ public final class SnapshotMerge {
         VersionedEntry version = saved == null ? null : saved.withTouch(touch, 0).createdAt(creation);
         if (version != null && RetainedVersions.mayHavePredecessor(version, touch)) {
             // With a lower touch, so that a peer that still shows the entry corrects a wrong wall clock.
-            map.restoreExpired(now, version.withTouch(touch - 1, 0));
+            map.restoreExpired(now, version.withTouch(HybridClock.touchBefore(touch), 0));
         }
         map.lapsed().adoptTouch(dot, touch);
     }

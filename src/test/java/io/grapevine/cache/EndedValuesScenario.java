@@ -3,6 +3,7 @@ package io.grapevine.cache;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grapevine.crdt.Entry;
 import io.grapevine.crdt.SnapshotMerge;
 import io.grapevine.crdt.VersionedEntry;
 import io.grapevine.testkit.InMemoryCluster;
@@ -222,6 +223,30 @@ final class EndedValuesScenario {
                         .mergeEntry(now, expired));
 
         assertThat(Elements.shown(first, KEY).stream()).containsExactly(0);
+    }
+
+    @Test
+    void anExpiredEditOfASnapshotGetsNoRenewalOfTheValueThatItHasReplaced() {
+        run(10);
+        put("<0>", WriteOptions.DEFAULT.withTtl(Duration.ofHours(1)));
+        run(10);
+        cluster.isolate(2);
+        run(30);
+        String found = Objects.requireNonNull(away.peek(KEY, away.nanos())).version();
+        WriteOptions ifMatch = WriteOptions.DEFAULT.withPrecondition(Precondition.version(found));
+        away.put(KEY, "<1>".getBytes(UTF_8), ifMatch.withTtl(Duration.ofSeconds(3)));
+        Entry edit = EntryReader.stored(Objects.requireNonNull(away.peek(KEY, away.nanos())));
+        VersionedEntry saved = edit.version(edit.touch(), 0);
+        run(5);
+        first.touch(KEY, Duration.ofHours(2).toNanos(), Precondition.NONE);
+
+        VersionedEntry restored = second.driver().call((node, now) -> {
+            new SnapshotMerge(node.map(), now.wallMillis(), 0, 1 << 20, later -> {}).mergeEntry(now, saved);
+            return Objects.requireNonNull(node.map().dots().entry(saved.dot())).version(now);
+        });
+        first.driver().run((node, now) -> node.map().merge(now, restored, List.of()));
+
+        assertThat(Elements.shown(first, KEY).stream()).doesNotContain(1);
     }
 
     /** The windows of a rate limit, and a counter that is reset, name only their latest predecessors. */
