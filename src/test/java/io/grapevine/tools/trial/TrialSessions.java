@@ -80,6 +80,9 @@ final class TrialSessions implements AutoCloseable {
             System.err.printf(
                     "trial: %d sessions began, and the cache had %.0f entries on average%n",
                     writtenCount, entryCounts.getAverage());
+            assertThat(entryCounts.getAverage())
+                    .as("entries on average; too few if the writer of the sessions fell behind its schedule")
+                    .isGreaterThan(0.9 * COUNT);
         }
     }
 }
