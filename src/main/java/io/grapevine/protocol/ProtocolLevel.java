@@ -9,8 +9,11 @@ public final class ProtocolLevel {
     /** The level of build dfe182a4, the oldest that this release works beside. */
     public static final int PREVIOUS = 0;
 
+    /** The level that adds {@code TouchQuery}, {@code FreedDots}, and packed timestamps in the records of removals. */
+    public static final int SHARED_EXPIRY = 1;
+
     /** The level of this release. */
-    public static final int CURRENT = 1;
+    public static final int CURRENT = SHARED_EXPIRY;
 
     private static final int SHIFT = 52;
     private static final int MAX = 3;
