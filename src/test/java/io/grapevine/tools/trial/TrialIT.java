@@ -51,8 +51,8 @@ final class TrialIT {
     private static final double LONG_MINUTES = 5;
     private static final int WORST_ELECTIONS = 10;
     private static final int CLIENTS = 5;
-    /** No fault begins so long before the end: a node may take some seconds to start. */
-    private static final long CALM_NANOS = 8_000_000_000L;
+    /** The test ends the clients itself, because a restart or a flood can take any time. */
+    private static final long UNTIL_ENDED = Long.MAX_VALUE;
 
     /** The logs of the nodes are kept if a promise is broken. */
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -72,7 +72,8 @@ final class TrialIT {
             List<Footprint> before = nodes.footprints();
             CountDownLatch begun = new CountDownLatch(1);
             long nanos = (long) (MINUTES * 60e9);
-            Trial trial = new Trial(new TrialPlan(nodes.urls(), "", (SSLSocketFactory) SSLSocketFactory.getDefault(), nanos, CLIENTS, SEED, nodes.prefixes()),
+            SSLSocketFactory tls = (SSLSocketFactory) SSLSocketFactory.getDefault();
+            Trial trial = new Trial(new TrialPlan(nodes.urls(), "", tls, UNTIL_ENDED, CLIENTS, SEED, nodes.prefixes()),
                     progress -> begun.countDown(), OpenNodeBackups.in(directory.resolve("trial.snapshot")), nodes::waysOf);
             CompletableFuture<TrialResult> running = CompletableFuture.supplyAsync(() -> {
                 try {
@@ -84,16 +85,16 @@ final class TrialIT {
             assertThat(begun.await(Patience.SECONDS, TimeUnit.SECONDS)).isTrue();
             printFaults(trial.judges(), running, new HashSet<>());
             TrialFaults faults = new TrialFaults(nodes, SEED);
-            long began = System.nanoTime();
             TrialOperator operator = new TrialOperator(nodes, directory, SEED);
             try (sessions; operator) {
-                faults.run((long) ((nanos - CALM_NANOS) * (1 - FULL_SHARE)), false);
-                // On a very busy machine, one restart can outlast the clients. Then the trial compares the nodes, and nothing may be evicted.
-                if (System.nanoTime() - began < nanos) {
-                    nodes.fill();
-                    // Filling takes time, so what is left may be less than the share. At least one fault follows.
-                    faults.run(Math.max(1_000_000, nanos - CALM_NANOS - (System.nanoTime() - began)), FLOODS);
-                }
+                faults.run((long) (nanos * (1 - FULL_SHARE)), false);
+                sessions.stopSampling();
+                nodes.fill();
+                // At least one fault follows.
+                faults.run(Math.max(1_000_000, (long) (nanos * FULL_SHARE)), FLOODS);
+            } finally {
+                // The trial now compares the nodes key by key, so nothing else may write to them and evict its keys.
+                trial.end();
             }
             TrialResult result = running.join();
             String report = String.join("\n", TrialReport.lines(result));

@@ -41,6 +41,7 @@ final class TrialSessions implements AutoCloseable {
     private final AtomicLong next = new AtomicLong();
 
     private final AtomicLong writtenCount = new AtomicLong();
+    private volatile boolean isSampling = true;
 
     /** Returns when all sessions exist, with deadlines that are spread evenly over one TTL. */
     TrialSessions(NodeClient node, String prefix) {
@@ -58,6 +59,11 @@ final class TrialSessions implements AutoCloseable {
         start("trial-sessions-sampler", this::sample);
     }
 
+    /** Call this before a flood evicts the sessions. New sessions are still written. */
+    void stopSampling() {
+        isSampling = false;
+    }
+
     private void start(String name, Runnable work) {
         threads.add(CompletableFuture.runAsync(work, task -> new Thread(task, name).start()));
     }
@@ -72,7 +78,7 @@ final class TrialSessions implements AutoCloseable {
     }
 
     private void sample() {
-        while (!endsWithin(SAMPLE_MILLIS)) {
+        while (!endsWithin(SAMPLE_MILLIS) && isSampling) {
             long entryCount = node.entryCount();
             entryCounts.accept(entryCount);
             if (entryCounts.getCount() % SAMPLES_PER_REPORT == 0) {
@@ -115,7 +121,7 @@ final class TrialSessions implements AutoCloseable {
         threads.forEach(CompletableFuture::join);
         if (entryCounts.getCount() > 0) {
             System.err.printf(
-                    "trial: %d sessions began, and the cache had %.0f entries on average%n",
+                    "trial: %d sessions began, and the cache had %.0f entries on average before the flood%n",
                     writtenCount.get(), entryCounts.getAverage());
             assertThat(entryCounts.getAverage())
                     .as("entries on average; too few if the writers of the sessions fell behind their schedule")
