@@ -29,12 +29,12 @@
   </scm>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.5</vertx.version>
-    <vertx-web.version>5.2.3</vertx-web.version>
+    <vertx-web.version>5.2.4</vertx-web.version>
     <!-- The same as that of Vert.x, for the native transports. -->
     <netty.version>4.2.22.Final</netty.version>
     <jackson.version>2.23.1</jackson.version>
@@ -42,12 +42,12 @@
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
-    <hash4j.version>0.31.0</hash4j.version>
+    <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <commons-rng.version>1.7</commons-rng.version>
     <caffeine.version>3.3.1</caffeine.version>
     <guava.version>33.8.0-jre</guava.version>
-    <nimbus.version>10.11.1</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <luaj.version>3.0.1</luaj.version>
     <microraft.version>0.9</microraft.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -60,11 +60,10 @@
     <kubernetes.version>27.0.1</kubernetes.version>
     <!-- The model of the Prometheus Operator's objects; from 8 on it is for Jackson 3. -->
     <fabric8.version>7.9.0</fabric8.version>
-    <!-- The last version that runs on Java 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- .ci/release/build uses these two for the integrations as well. -->
-    <source-plugin.version>3.4.0</source-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
 
     <output.directory>${project.basedir}/target</output.directory>
@@ -162,17 +161,17 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Decision 1: Java 17, Vert.x and few libraries. Most machines have Java 17. Map, replication and membership are our own code. For everything
+  <!-- Decision 1: Java 25, Vert.x and few libraries. Map, replication and membership are our own code. For everything
        else we take a well-kept library where there is one:
        Vert.x 5: event loops, pipelining, HTTP/2 in clear text. Its clustering is not used: membership is part of the product.
-       Jackson 2: its tree keeps all digits of a number, says where JSON is broken, and can refuse duplicate keys. Jackson 3, which a Vert.x
-         profile adds on newer JDKs, is excluded, so there is one JSON library.
+       Jackson 2: its tree keeps all digits of a number, says where JSON is broken, and can refuse duplicate keys. Its types are part of
+         the released Java API. Jackson 3, which Vert.x brings, is excluded, so there is one JSON library.
        Micrometer: Prometheus text with histograms, without a server of its own.
        SLF4J, Logback: Vert.x and Netty log through SLF4J. Only the standalone jar brings Logback.
        hash4j: PolymurHash 2.0: a keyed 64-bit hash with a proven bound on collisions.
        Caffeine: holds copies of other servers' values.
-       Guava: SipHash, because a message authentication code should not be home-made; numeric addresses, which Java itself parses without a
-         name look-up only from 22 on. Its own dependencies stay, because other libraries of a program expect Guava whole.
+       Guava: SipHash, because a message authentication code should not be home-made; numeric addresses, which Java itself also
+         accepts in ambiguous forms such as 127.1. Its own dependencies stay, because other libraries of a program expect Guava whole.
        MicroRaft: elections and log replication for strong keys, because consensus should not be home-made either. Threads, clock, network and
          storage are ours to supply, so the simulator runs the same code as a node.
        The package access says why Nimbus. -->
@@ -182,7 +181,7 @@
       <artifactId>vertx-core</artifactId>
       <version>${vertx.version}</version>
       <exclusions>
-        <!-- From Java 21 on, Vert.x brings Jackson 3, too. -->
+        <!-- Vert.x brings Jackson 3, too. -->
         <exclusion>
           <groupId>tools.jackson.core</groupId>
           <artifactId>*</artifactId>
@@ -486,14 +485,14 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
               <include>src/**/*.java</include>
             </includes>
             <palantirJavaFormat>
-              <version>2.89.0</version>
+              <version>2.103.0</version>
             </palantirJavaFormat>
           </java>
         </configuration>
@@ -501,7 +500,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
@@ -511,8 +510,12 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>This is Maven ${maven.version}; allowed: 3.10 or newer, which ./mvnw downloads.</message>
+                </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
                     <exclude>tools.jackson.core</exclude>
@@ -547,7 +550,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>${tests.jvmOptions}</argLine>
           <excludedGroups>${tests.excludedTags}</excludedGroups>
@@ -589,7 +592,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.9.0</version>
+        <version>3.11.0</version>
         <executions>
           <!-- For the image, whose disk is read-only: elsewhere Netty unpacks them when it starts. -->
           <execution>
@@ -672,7 +675,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <executions>
           <execution>
             <goals>
@@ -696,7 +699,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration>
           <mainClass>${exec.mainClass}</mainClass>
           <commandlineArgs>${exec.args}</commandlineArgs>
@@ -909,7 +912,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-invoker-plugin</artifactId>
-            <version>3.10.1</version>
+            <version>3.11.0</version>
             <executions>
               <execution>
                 <goals>
@@ -954,26 +957,6 @@
       <properties>
         <tests.excludedTags/>
       </properties>
-    </profile>
-    <!-- mvn verify -Dall -Dquick.jvm=/usr/lib/jvm/jdk-25/bin/java: the unit tests, but for the long ones, run on another JVM than all others. -->
-    <profile>
-      <id>quick-jvm</id>
-      <activation>
-        <property>
-          <name>quick.jvm</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <jvm>${quick.jvm}</jvm>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- mvn package -Prelease: the jars with the sources and the Javadoc, which IDEs show and Maven Central asks for, and the SBOM. -->
     <profile>
@@ -1120,8 +1103,7 @@
                 <include>io/grapevine/config/WhenStale.java</include>
                 <include>io/grapevine/config/WithoutQuorum.java</include>
               </sourceFileIncludes>
-              <!-- All other classes are read in compiled form. Otherwise the design notes of the packages would be shown, and Javadoc 17 would fail at types that
-                are nested in records without a page. -->
+              <!-- All other classes are read in compiled form. Otherwise the design notes of the packages would be shown. -->
               <additionalOptions>
                 <option>-sourcepath '${project.build.outputDirectory}'</option>
                 <option>-classpath '${project.build.outputDirectory}${path.separator}${javadoc.libraries}'</option>
@@ -1186,7 +1168,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>properties-maven-plugin</artifactId>
-            <version>1.2.1</version>
+            <version>1.5.0</version>
             <executions>
               <execution>
                 <phase>initialize</phase>
@@ -1275,7 +1257,7 @@
         <dependency>
           <groupId>com.github.l42111996</groupId>
           <artifactId>kcp-fec</artifactId>
-          <version>1.5</version>
+          <version>1.6</version>
           <scope>test</scope>
           <exclusions>
             <exclusion>
@@ -1353,7 +1335,7 @@
         <dependency>
           <groupId>org.infinispan</groupId>
           <artifactId>infinispan-core</artifactId>
-          <version>16.3.1</version>
+          <version>16.3.3</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

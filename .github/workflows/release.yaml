@@ -27,7 +27,8 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: "25"
+      - run: .ci/maven >>"$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-version: 2.9.0-0

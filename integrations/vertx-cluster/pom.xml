@@ -18,11 +18,11 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The same as that of Grapevine. -->
     <vertx.version>5.2.5</vertx.version>
-    <vertx-web.version>5.2.3</vertx-web.version>
+    <vertx-web.version>5.2.4</vertx-web.version>
     <!-- These run once more, with all keys strong. -->
     <test.strong.tests>ThreeNodesTest, ConcurrentCallsTest, KitEventBusTest#testClusteredUnregistration+testSendString,
       KitMapTest#testMapReplaceIfPresentString+testMapPutTtl+testEntries+testMapRemove+testClear</test.strong.tests>
@@ -126,7 +126,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- Short runs take less processor time this way. -->

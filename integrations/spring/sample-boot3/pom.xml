@@ -16,6 +16,7 @@
   <version>1</version>
 
   <properties>
+    <java.version>25</java.version>
     <maven.install.skip>true</maven.install.skip>
     <!-- Spring Boot 3 would choose 4.1. -->
     <netty.version>4.2.22.Final</netty.version>

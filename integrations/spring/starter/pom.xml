@@ -16,15 +16,15 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The oldest Spring Boot that is supported. Programs choose their own. -->
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring.version>6.2.19</spring.version>
     <!-- Where health indicators have moved to another package. -->
-    <spring-boot-health.version>4.2.0</spring-boot-health.version>
+    <spring-boot-health.version>4.2.1</spring-boot-health.version>
     <jackson2.version>2.23.1</jackson2.version>
-    <jackson3.version>3.1.8</jackson3.version>
+    <jackson3.version>3.3.1</jackson3.version>
   </properties>
 
   <dependencies>

@@ -7,7 +7,7 @@
 // A port that is not on loopback is given as HOST:PORT.
 import { setTimeout as sleep } from "node:timers/promises";
 import Redis from "ioredis";
-import { createClient, createCluster, createSentinel } from "redis6";
+import { createClient, createCluster, createSentinel } from "redis";
 
 const [mode, ...ports] = process.argv.slice(2);
 const nodes = ports.map((port) => port.split(":").reverse()).map(([port, host = "127.0.0.1"]) => ({ host, port: Number(port) }));

@@ -25,19 +25,18 @@ public final class RefusedAttemptException extends RuntimeException {
     }
 
     static RefusedAttemptException ofLeader(Verdict verdict, long deadlineMillis) {
-        String reason =
-                switch (verdict) {
-                    case LATE ->
-                        "Grapevine-Deadline is " + seconds(deadlineMillis)
-                                + ", which had passed when the leader got to the write; retry with a new deadline";
-                    case KEY_REUSED ->
-                        "this Idempotency-Key was used with another method, URL, precondition, Content-Type or body;"
-                                + " allowed: a new key for each write";
-                    case TOO_MANY_KEYS ->
-                        "the leader has no room to remember another Idempotency-Key; retry later, or send the header"
-                                + " only with writes that must not happen twice";
-                    case NONE, REMEMBERED, REPLAYED -> throw new IllegalArgumentException("not a refusal: " + verdict);
-                };
+        String reason = switch (verdict) {
+            case LATE ->
+                "Grapevine-Deadline is " + seconds(deadlineMillis)
+                        + ", which had passed when the leader got to the write; retry with a new deadline";
+            case KEY_REUSED ->
+                "this Idempotency-Key was used with another method, URL, precondition, Content-Type or body;"
+                        + " allowed: a new key for each write";
+            case TOO_MANY_KEYS ->
+                "the leader has no room to remember another Idempotency-Key; retry later, or send the header"
+                        + " only with writes that must not happen twice";
+            case NONE, REMEMBERED, REPLAYED -> throw new IllegalArgumentException("not a refusal: " + verdict);
+        };
         return new RefusedAttemptException(reason, verdict != Verdict.KEY_REUSED);
     }
 

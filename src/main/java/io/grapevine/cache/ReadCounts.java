@@ -19,7 +19,7 @@ public final class ReadCounts {
 
     /** Counts a read. */
     public void onRead(boolean found) {
-        int place = ((int) Thread.currentThread().getId() & PLACES - 1) << PLACE_BITS | (found ? 1 : 0);
+        int place = ((int) Thread.currentThread().threadId() & PLACES - 1) << PLACE_BITS | (found ? 1 : 0);
         COUNT.setOpaque(counts, place, (long) COUNT.getOpaque(counts, place) + 1);
     }
 

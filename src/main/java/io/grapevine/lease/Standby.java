@@ -145,12 +145,11 @@ public final class Standby {
         lease.setSuspended(next == Phase.EXPIRING || next == Phase.STANDBY);
         membership.setCapability(now, MemberTraits.OUT_OF_SERVICE, next.isOutOfService());
         membership.setCapability(now, MemberTraits.ON_STANDBY, next == Phase.STANDBY);
-        if (next == Phase.DRAINING) {
-            steppedBackNanos = now.nanos();
-        } else if (next == Phase.RETURNING) {
-            lease.keepFor(now, FreshnessLease.IDLE_NANOS);
-        } else if (next == Phase.SERVING) {
-            policy.onReturned(now);
+        switch (next) {
+            case DRAINING -> steppedBackNanos = now.nanos();
+            case RETURNING -> lease.keepFor(now, FreshnessLease.IDLE_NANOS);
+            case SERVING -> policy.onReturned(now);
+            case CLOSING, EXPIRING, STANDBY -> {}
         }
         listener.accept(next);
     }

@@ -58,24 +58,20 @@ final class MessageHandler {
                 senderWallMillis <= 0 ? RecordSource.Clock.NOT_SHOWN : RecordSource.clock(driftMillis, settings.maxClockDriftMillis());
         RecordSource heard = new RecordSource(from, sender, message instanceof FullState, clock);
         MembershipEvent.Refused refused = null;
-        if (message instanceof Ping ping) {
-            onPing(now.nanos(), heard, driftMillis, ping);
-        } else if (message instanceof Ack ack) {
-            onAck(now.nanos(), heard, ack.sequence());
-        } else if (message instanceof PingReq request) {
-            parts.indirectProbes.onPingReq(now.nanos(), from, request);
-        } else if (message instanceof Nack nack) {
-            parts.detector.onNack(nack.sequence(), sender);
-            parts.addressCheck.onNack(nack.sequence());
-        } else if (message instanceof Updates updates) {
-            parts.merger.onRecords(now.nanos(), updates.records(), heard);
-        } else if (message instanceof FullState state) {
-            parts.merger.onRecords(now.nanos(), state.records(), heard);
-            parts.sync.onFullState();
-        } else if (message instanceof Refusal refusal) {
-            refused = onRefusal(now.nanos(), heard, refusal);
-        } else {
-            throw new IllegalStateException("no such membership message: " + message);
+        switch (message) {
+            case Ping ping -> onPing(now.nanos(), heard, driftMillis, ping);
+            case Ack ack -> onAck(now.nanos(), heard, ack.sequence());
+            case PingReq request -> parts.indirectProbes.onPingReq(now.nanos(), from, request);
+            case Nack nack -> {
+                parts.detector.onNack(nack.sequence(), sender);
+                parts.addressCheck.onNack(nack.sequence());
+            }
+            case Updates updates -> parts.merger.onRecords(now.nanos(), updates.records(), heard);
+            case FullState state -> {
+                parts.merger.onRecords(now.nanos(), state.records(), heard);
+                parts.sync.onFullState();
+            }
+            case Refusal refusal -> refused = onRefusal(now.nanos(), heard, refusal);
         }
         respond(now.nanos(), heard, driftMillis);
         return refused;

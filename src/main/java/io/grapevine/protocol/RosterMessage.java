@@ -70,12 +70,11 @@ public record RosterMessage(Type type, long digest, ByteBuffer body) implements 
         if (type == Type.REPORT) {
             return new RosterMessage(type, digest);
         }
-        int bodyBytes =
-                switch (type) {
-                    case STATE -> Math.max(1, in.remaining());
-                    case HANDOVER_QUERY -> Long.BYTES;
-                    case REPORT, QUERY, SYNCED, HANDOVER_DONE -> 0;
-                };
+        int bodyBytes = switch (type) {
+            case STATE -> Math.max(1, in.remaining());
+            case HANDOVER_QUERY -> Long.BYTES;
+            case REPORT, QUERY, SYNCED, HANDOVER_DONE -> 0;
+        };
         in.countMemory(DecodeMemoryLimit.LIST);
         return new RosterMessage(type, digest, ByteBuffer.wrap(in.bytes(bodyBytes)));
     }

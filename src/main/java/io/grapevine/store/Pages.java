@@ -25,7 +25,7 @@ public final class Pages {
     /** Where a slot has the int that is 0 while it is free. */
     static final int IN_USE = 4;
 
-    // Only plain access is allowed from JDK 23 on, so callers order it with fences.
+    // Only plain access is allowed, so callers order it with fences.
     static final VarHandle CHAR = MethodHandles.byteArrayViewVarHandle(char[].class, ByteOrder.nativeOrder());
     static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
     static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());

@@ -81,6 +81,7 @@ public abstract class StoredEntry implements EntryBlock {
     int recency;
 
     /** @param content a block or a {@link LargeContent} */
+    @SuppressWarnings("this-escape") // The content hash reads only the fields that are set before it.
     protected StoredEntry(Object content, @Nullable StoredOrigin origin, long number, long timestamp, long deadlineNanos, long keyHash) {
         this.content = content instanceof byte[] whole ? ChunkedBytes.store(whole) : content;
         byte[] block = head();

@@ -82,12 +82,4 @@ final class Decimals {
     static boolean isLong(BigDecimal number) {
         return number.scale() == 0 && number.compareTo(MAX_LONG) <= 0 && number.compareTo(MIN_LONG) >= 0;
     }
-
-    /** The nearest double, the same on every JVM. {@link BigDecimal#doubleValue} is not before Java 21. */
-    static double toDouble(BigDecimal number) {
-        if (isLong(number) && Math.abs(number.longValue()) <= MAX_EXACT_DOUBLE) {
-            return number.longValue();
-        }
-        return Double.parseDouble(number.toString());
-    }
 }

@@ -134,7 +134,7 @@ final class DocumentEdit {
             throw new RefusedWriteException(Why.OVERFLOW, "the number has too many digits to add to it");
         }
         Cell sum = Increments.addDecimal(new Fields(fields.writers(), null), write, name, Field.of(name, plain), amount).get(0).newest();
-        JsonNumbers.checkFinite(Decimals.toDouble(Objects.requireNonNull(sum.total())));
+        JsonNumbers.checkFinite(Objects.requireNonNull(sum.total()).doubleValue());
         if (amount.scale() != 0 && JsonNumbers.isInteger(DocumentText.content(text))) {
             // An integer that a double is added to becomes a double.
             text = DocumentText.appended(text, present.place(), new byte[] {'.', '0'});

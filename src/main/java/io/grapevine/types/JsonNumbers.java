@@ -66,7 +66,7 @@ public final class JsonNumbers {
     /** Multiplies two integers exactly, and all other numbers as doubles. */
     static byte[] product(byte[] number, BigDecimal factor) {
         BigDecimal value = decimal(number);
-        double product = Decimals.toDouble(value) * Decimals.toDouble(factor);
+        double product = value.doubleValue() * factor.doubleValue();
         checkFinite(product);
         return isInteger(number) && factor.scale() == 0 ? Decimals.text(value.multiply(factor)) : text(product).getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -78,12 +78,12 @@ public final class JsonNumbers {
         }
     }
 
-    /** The shortest text that reads as this double. {@link Double#toString} is longer for some of them before Java 19. */
+    /** The shortest text that reads as this double. {@link Double#toString} is longer for the smallest ones. */
     private static String text(double number) {
         BigDecimal shortest = new BigDecimal(Double.toString(number)).stripTrailingZeros();
         while (shortest.precision() > 1) {
             BigDecimal rounded = shortest.round(new MathContext(shortest.precision() - 1, RoundingMode.HALF_EVEN));
-            if (Decimals.toDouble(rounded) != number) {
+            if (rounded.doubleValue() != number) {
                 break;
             }
             shortest = rounded.stripTrailingZeros();

@@ -48,7 +48,7 @@ final class Scores {
     }
 
     private static double toDouble(@Nullable BigDecimal number) {
-        return number == null ? 0 : Decimals.toDouble(number);
+        return number == null ? 0 : number.doubleValue();
     }
 
     private static boolean isInfinite(byte[] text) {

@@ -30,7 +30,7 @@ final class BenchmarksTest {
         DiagnosticCollector<JavaFileObject> problems = new DiagnosticCollector<>();
         // The options of pom.xml. The annotation processor of JMH is left out, because its code causes warnings.
         List<String> options = List.of("-proc:none", "-Xlint:all,-processing,-classfile,-serial,-requires-automatic", "-Werror",
-                "--release", "17", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"));
+                "--release", "25", "-d", classes.toString(), "-cp", System.getProperty("java.class.path"));
         try (StandardJavaFileManager files = compiler.getStandardFileManager(problems, null, StandardCharsets.UTF_8);
                 Stream<Path> found = Files.walk(SOURCES)) {
             List<Path> sources = found.filter(file -> file.toString().endsWith(".java")).toList();

@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 @Command(name = "full-cache", description = "Three pods full of sessions that expire, beside Redis with two replicas.")
 final class FullCacheCommand extends Comparison {
 
-    private static final int MIN_JDK = 25;
     private static final int MIN_SESSIONS = 30_000;
     private static final int DEFAULT_SESSIONS = 1_500_000;
     private static final int DEFAULT_MEBIBYTES = 1_024;
@@ -203,9 +202,6 @@ final class FullCacheCommand extends Comparison {
         }
         if (hasRedis() && !isOnPath(redis) && !Files.isExecutable(Path.of(redis))) {
             throw refusal("--redis is " + redis + "; allowed: the name or the path of a Redis server");
-        }
-        if (Runtime.version().feature() < MIN_JDK) {
-            throw refusal("the image's JVM options need JDK " + MIN_JDK + "; put it first on the PATH");
         }
         Namespaces.missing().ifPresent(why -> {
             throw refusal(why);

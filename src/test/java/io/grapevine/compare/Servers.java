@@ -13,8 +13,7 @@ import java.util.List;
 final class Servers {
 
     /** The options of the image, for a container of about 1.9 GiB. {@code -Dgrapevine.jvmOptions} replaces them. */
-    static final String JVM_OPTIONS = System.getProperty("grapevine.jvmOptions",
-            (Runtime.version().feature() >= 25 ? "@k8s/java.options" : "-XX:MaxDirectMemorySize=128m") + " -Xmx1g");
+    static final String JVM_OPTIONS = System.getProperty("grapevine.jvmOptions", "@k8s/java.options -Xmx1g");
 
     private static final String TOKEN = "a-token-of-32-characters-or-more";
 

@@ -181,7 +181,7 @@ final class HttpAllocationLaws {
         long allocated() throws InterruptedException, ExecutionException {
             long bytes = 0;
             for (EventExecutor loop : ((VertxInternal) vertx).nettyEventLoopGroup()) {
-                bytes += THREADS.getThreadAllocatedBytes(loop.submit(() -> Thread.currentThread().getId()).get());
+                bytes += THREADS.getThreadAllocatedBytes(loop.submit(() -> Thread.currentThread().threadId()).get());
             }
             return bytes;
         }

@@ -6,14 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.grapevine.testkit.Jvms;
 import io.grapevine.testkit.Patience;
-import io.grapevine.testkit.Required;
 import io.grapevine.testkit.TestSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -21,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the same seeds give the same simulation on every JVM of this machine. */
+/** Tests that the same seeds give the same simulation in a second process, and on every JVM of this machine. */
 class SimulationIT {
 
     private static final Path JAR = Path.of("target", "grapevine.jar").toAbsolutePath();
@@ -35,14 +33,10 @@ class SimulationIT {
     @Test
     void theSameSeedsGiveTheSameTracesOnEveryJvm() throws Exception {
         SortedMap<Integer, Path> jvms = Jvms.byMajor();
-        SortedMap<Integer, Path> others = new TreeMap<>(jvms);
-        others.remove(Runtime.version().feature());
-        Required.orSkip("the same simulation on several JVMs", "grapevine.jvms.required", others.isEmpty()
-                ? Optional.of("there is none but Java " + jvms.firstKey() + " in " + Jvms.INSTALLED + " or JAVA_HOME*") : Optional.empty());
         SortedMap<Long, String> own = traces(OWN);
         assertThat(own).hasSize(SEEDS);
         assertThat(new TreeSet<>(own.values())).as("each seed has a run of its own").hasSameSizeAs(own.keySet());
-        for (Map.Entry<Integer, Path> other : others.entrySet()) {
+        for (Map.Entry<Integer, Path> other : jvms.entrySet()) {
             assertThat(traces(other.getValue())).as("simulated on Java %s and on %s", Runtime.version().feature(), other.getKey()).isEqualTo(own);
         }
         System.err.println("simulate: the same traces on Java " + jvms.keySet());

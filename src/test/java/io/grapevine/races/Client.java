@@ -128,18 +128,16 @@ final class Client {
     }
 
     private static EntryWrite entryWrite(byte[] key, Request request, String[] words, long amount, long ttlNanos) {
-        long ttl =
-                switch (request.ttl()) {
-                    case SET, SET_IF_CREATED -> ttlNanos;
-                    case KEEP -> request.isChange() ? WriteOptions.DEFAULT_TTL : WriteOptions.KEEP_TTL;
-                    case NONE -> WriteOptions.FOREVER;
-                };
-        Precondition precondition =
-                switch (request.condition()) {
-                    case ABSENT -> Precondition.ABSENT;
-                    case PRESENT -> Precondition.PRESENT;
-                    default -> Precondition.NONE;
-                };
+        long ttl = switch (request.ttl()) {
+            case SET, SET_IF_CREATED -> ttlNanos;
+            case KEEP -> request.isChange() ? WriteOptions.DEFAULT_TTL : WriteOptions.KEEP_TTL;
+            case NONE -> WriteOptions.FOREVER;
+        };
+        Precondition precondition = switch (request.condition()) {
+            case ABSENT -> Precondition.ABSENT;
+            case PRESENT -> Precondition.PRESENT;
+            default -> Precondition.NONE;
+        };
         String contentType = request.type() == ValueType.DOCUMENT ? "application/json" : "text/plain";
         WriteOptions options = new WriteOptions(contentType, ttl, precondition, false);
         return switch (words[0]) {

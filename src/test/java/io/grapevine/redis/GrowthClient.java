@@ -109,7 +109,7 @@ final class GrowthClient implements AutoCloseable {
             String step = measured.steps().get(i);
             if (i == measured.measured()) {
                 String command = encode(step);
-                long[] threads = Arrays.stream(THREADS.getAllThreadIds()).filter(id -> id != Thread.currentThread().getId()).toArray();
+                long[] threads = Arrays.stream(THREADS.getAllThreadIds()).filter(id -> id != Thread.currentThread().threadId()).toArray();
                 if (awaitsQuiet) {
                     awaitQuiet(threads);
                 }

@@ -232,6 +232,6 @@ final class WriteDelayTest {
 
     /** How often this thread has waited. */
     private static long waits() {
-        return ManagementFactory.getThreadMXBean().getThreadInfo(Thread.currentThread().getId()).getWaitedCount();
+        return ManagementFactory.getThreadMXBean().getThreadInfo(Thread.currentThread().threadId()).getWaitedCount();
     }
 }

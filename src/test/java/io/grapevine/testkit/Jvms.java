@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The JVMs of this machine. */
+/** The JVMs of this machine that can run Grapevine. */
 public final class Jvms {
 
-    public static final Path INSTALLED = Path.of("/usr/lib/jvm");
+    private static final Path INSTALLED = Path.of("/usr/lib/jvm");
 
-    private static final int LEAST_MAJOR = 17;
+    private static final int LEAST_MAJOR = 25;
     private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
 
     private Jvms() {}

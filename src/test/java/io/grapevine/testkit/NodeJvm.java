@@ -1,7 +1,5 @@
 package io.grapevine.testkit;
 
-import static java.util.Objects.requireNonNull;
-
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,17 +8,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The JVM that runs nodes in processes of their own: that of the image, or a newer one, if there is one, and else that of the tests. It
- * loads the node's classes from an archive, and then needs half the processor time to start and to get quick.
+ * The JVM that runs nodes in processes of their own. It loads the node's classes and the profiles of their methods from
+ * an archive (JEP 515), and then needs half the processor time to start and to get quick.
  */
 final class NodeJvm {
 
-    /** From this version on, the archive also has what the JVM has learnt of the methods (JEP 515). */
-    private static final int WITH_PROFILES = 25;
+    /** Later versions may not know the option that allows Unsafe. */
+    private static final int WITH_UNSAFE = 25;
+
+    private static final String SILENCE = "-Xlog:aot*=off,cds*=off";
 
     /** For a small heap and a quick start, because many processes run side by side. Measurements use others. */
     private static final List<String> QUICK_START = List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
@@ -34,18 +33,8 @@ final class NodeJvm {
     /** The options that use the archives of other versions. */
     private static final Map<List<String>, List<String>> OTHER_ARCHIVES = new ConcurrentHashMap<>();
 
-    private static final int MAJOR;
-    private static final Path JAVA;
-
-    static {
-        try {
-            SortedMap<Integer, Path> jvms = Jvms.byMajor();
-            MAJOR = jvms.lastKey() >= WITH_PROFILES ? jvms.lastKey() : Runtime.version().feature();
-            JAVA = requireNonNull(jvms.get(MAJOR));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    private static final int MAJOR = Runtime.version().feature();
+    private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
     private NodeJvm() {}
 
@@ -90,7 +79,7 @@ final class NodeJvm {
     private static List<String> quickStart() {
         List<String> options = new ArrayList<>(QUICK_START);
         options.addAll(HUGE_PAGES);
-        if (MAJOR == WITH_PROFILES) {
+        if (MAJOR == WITH_UNSAFE) {
             // As in the image. Without Unsafe and the second compiler, Netty takes a quarter more processor time. The unit tests run without it.
             options.add("--sun-misc-unsafe-memory-access=allow");
         }
@@ -98,12 +87,8 @@ final class NodeJvm {
     }
 
     private static List<String> java() {
-        List<String> command = new ArrayList<>(List.of(JAVA.toString()));
-        if (MAJOR >= WITH_PROFILES) {
-            // Netty's sockets are written in C. An archive is for processes with the same rights.
-            command.add("--enable-native-access=ALL-UNNAMED");
-        }
-        return command;
+        // Netty's sockets are written in C. An archive is for processes with the same rights.
+        return new ArrayList<>(List.of(JAVA.toString(), "--enable-native-access=ALL-UNNAMED"));
     }
 
     /** The options that use the archive of the jar. The first process that needs it makes it. */
@@ -119,27 +104,22 @@ final class NodeJvm {
                 if (!Files.exists(archive)
                         || Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(jar)) < 0) {
                     Files.deleteIfExists(archive);
-                    String option = MAJOR >= WITH_PROFILES ? "-XX:AOTCacheOutput=" : "-XX:ArchiveClassesAtExit=";
-                    record(version, option + archive);
+                    record(version, "-XX:AOTCacheOutput=" + archive);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
             // Mode 0 maps the archive at its preferred address, which saves relocating its pointers at each start.
-            return List.of((MAJOR >= WITH_PROFILES ? "-XX:AOTCache=" : "-XX:SharedArchiveFile=") + archive, silence(),
+            return List.of("-XX:AOTCache=" + archive, SILENCE,
                     "-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
         });
-    }
-
-    private static String silence() {
-        return MAJOR >= WITH_PROFILES ? "-Xlog:aot*=off,cds*=off" : "-Xlog:cds*=off";
     }
 
     /** Its JVM writes the archive when the nodes end. */
     private static void record(List<String> version, String recording) throws IOException {
         List<String> command = java();
         command.addAll(quickStart());
-        command.addAll(List.of(recording, silence()));
+        command.addAll(List.of(recording, SILENCE));
         command.addAll(version);
         Rehearsal.run(Files.createTempDirectory("classes"), command);
     }

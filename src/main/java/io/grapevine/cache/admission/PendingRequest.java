@@ -28,6 +28,7 @@ public abstract class PendingRequest {
         }
     }
 
+    @SuppressWarnings("this-escape") // The watch only stores the reference.
     final ClientWatch client = new ClientWatch(this);
 
     KeyUse declared = KeyUse.NONE;

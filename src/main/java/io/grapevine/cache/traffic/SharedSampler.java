@@ -16,7 +16,7 @@ final class SharedSampler {
 
     /** As {@link Sampler#next}. */
     int next() {
-        int stripe = ((int) Thread.currentThread().getId() & STRIPES - 1) << STRIPE_BITS;
+        int stripe = ((int) Thread.currentThread().threadId() & STRIPES - 1) << STRIPE_BITS;
         long count = (long) COUNT.getOpaque(counts, stripe);
         COUNT.setOpaque(counts, stripe, count + 1);
         return Sampler.weight(count, phase);

@@ -36,7 +36,7 @@ public final class KeepAlive {
         }
     }
 
-    /** On Windows, only from JDK 21 on. */
+    /** The JDK does not have these options on every operating system. */
     private static boolean jdkCanDoThat() {
         try (Socket any = new Socket()) {
             return any.supportedOptions().containsAll(

@@ -124,14 +124,13 @@ public abstract class CommandAdmission extends PendingRequest {
         } finally {
             request = null;
         }
-        String error =
-                switch (decision) {
-                    case RUN, AWAIT_LEASE, AWAIT_CATCH_UP, AWAIT_POLL, AWAIT_TURN -> null;
-                    case REFUSE_ABANDONED -> "TRYAGAIN " + Admission.ABANDONED;
-                    case REFUSE_LOADING -> Loading.ERROR;
-                    case REFUSE_STALE, REFUSE_IRREVERSIBLE -> declared.writes() ? STALE_WRITE : STALE_READ;
-                    case REFUSE_BEHIND -> "TRYAGAIN " + Admission.BEHIND;
-                };
+        String error = switch (decision) {
+            case RUN, AWAIT_LEASE, AWAIT_CATCH_UP, AWAIT_POLL, AWAIT_TURN -> null;
+            case REFUSE_ABANDONED -> "TRYAGAIN " + Admission.ABANDONED;
+            case REFUSE_LOADING -> Loading.ERROR;
+            case REFUSE_STALE, REFUSE_IRREVERSIBLE -> declared.writes() ? STALE_WRITE : STALE_READ;
+            case REFUSE_BEHIND -> "TRYAGAIN " + Admission.BEHIND;
+        };
         if (error != null) {
             wasRefusedAsStale |= decision == Decision.REFUSE_STALE;
             throw refusal(error);

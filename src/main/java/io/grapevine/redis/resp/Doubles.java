@@ -53,7 +53,7 @@ public final class Doubles {
         if (usual.precision() <= SAFE_DIGITS && value >= Double.MIN_NORMAL) {
             return usual;
         }
-        // Before Java 19, Double.toString has too many digits for some numbers.
+        // Double.toString differs for a few numbers, and a script has to see the same text in every release.
         BigDecimal exact = new BigDecimal(value);
         for (int digits = value < Double.MIN_NORMAL ? 1 : SAFE_DIGITS; digits < MAX_DIGITS; digits++) {
             BigDecimal rounded = exact.round(new MathContext(digits, RoundingMode.HALF_EVEN));

@@ -66,22 +66,19 @@ public final class AtomicCodec {
     public static byte[] encode(AtomicRequest request) {
         Output out = new Output(128);
         Operation operation = request.operation;
-        if (operation instanceof Put put) {
-            begin(out, PUT, request).bytes(put.value().toArray()).bytes(put.contentType().toArray());
-        } else if (operation instanceof Remove) {
-            begin(out, REMOVE, request);
-        } else if (operation instanceof Add add) {
-            begin(out, ADD, request).i64(add.by());
-        } else if (operation instanceof Clear clear) {
-            begin(out, CLEAR, request).list(clear.prefixes(), (Bytes prefix, Output to) -> to.bytes(prefix.toArray()));
-        } else if (operation instanceof Acquire acquire) {
-            begin(out, ACQUIRE, request).i64(acquire.ttlMillis()).bytes(acquire.holder().toArray());
-        } else if (operation instanceof Renew renew) {
-            begin(out, RENEW, request).i64(renew.token()).i64(renew.ttlMillis());
-        } else if (operation instanceof Release release) {
-            begin(out, RELEASE, request).i64(release.token());
-        } else {
-            begin(out, operation instanceof Get ? GET : GET_LOCK, request);
+        switch (operation) {
+            case Put put -> begin(out, PUT, request).bytes(put.value().toArray()).bytes(put.contentType().toArray());
+            case Remove _ -> begin(out, REMOVE, request);
+            case Add add -> begin(out, ADD, request).i64(add.by());
+            case Clear clear ->
+                begin(out, CLEAR, request)
+                        .list(clear.prefixes(), (Bytes prefix, Output to) -> to.bytes(prefix.toArray()));
+            case Acquire acquire ->
+                begin(out, ACQUIRE, request).i64(acquire.ttlMillis()).bytes(acquire.holder().toArray());
+            case Renew renew -> begin(out, RENEW, request).i64(renew.token()).i64(renew.ttlMillis());
+            case Release release -> begin(out, RELEASE, request).i64(release.token());
+            case Get _ -> begin(out, GET, request);
+            case GetLock _ -> begin(out, GET_LOCK, request);
         }
         return out.toBytes();
     }

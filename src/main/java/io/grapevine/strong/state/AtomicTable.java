@@ -53,25 +53,31 @@ public final class AtomicTable {
 
     void apply(Now now, AtomicEffect effect) {
         bytes += effect.bytes();
-        if (effect instanceof KeyRow row) {
-            AtomicEntry entry = row.entry();
-            KeyRow before = entry == null ? keys.remove(row.key()) : keys.put(row.key(), row);
-            bytes -= before == null ? 0 : before.bytes();
-            lastVersion = Math.max(lastVersion, entry == null ? 0 : entry.version());
-        } else if (effect instanceof LockRow row) {
-            LockEntry lock = row.lock();
-            HeldLock before = lock == null ? locks.remove(row.name()) : locks.put(row.name(), new HeldLock(row, now.nanos()));
-            bytes -= before == null ? 0 : before.row.bytes();
-            lastVersion = Math.max(lastVersion, lock == null ? 0 : lock.renewal());
-            longestTtlMillis = Math.max(longestTtlMillis, lock == null ? 0 : lock.ttlMillis());
-        } else if (effect instanceof Floor floor) {
-            lastVersion = Math.max(lastVersion, floor.lastVersion());
-            longestTtlMillis = Math.max(longestTtlMillis, floor.longestTtlMillis());
-        } else if (effect instanceof Summary next) {
-            generationNanos = next.generation() == summary.generation() ? generationNanos : now.nanos();
-            summary = next;
-            lastVersion = Math.max(lastVersion, next.lastVersion());
-            longestTtlMillis = Math.max(longestTtlMillis, next.longestTtlMillis());
+        switch (effect) {
+            case KeyRow row -> {
+                AtomicEntry entry = row.entry();
+                KeyRow before = entry == null ? keys.remove(row.key()) : keys.put(row.key(), row);
+                bytes -= before == null ? 0 : before.bytes();
+                lastVersion = Math.max(lastVersion, entry == null ? 0 : entry.version());
+            }
+            case LockRow row -> {
+                LockEntry lock = row.lock();
+                HeldLock before =
+                        lock == null ? locks.remove(row.name()) : locks.put(row.name(), new HeldLock(row, now.nanos()));
+                bytes -= before == null ? 0 : before.row.bytes();
+                lastVersion = Math.max(lastVersion, lock == null ? 0 : lock.renewal());
+                longestTtlMillis = Math.max(longestTtlMillis, lock == null ? 0 : lock.ttlMillis());
+            }
+            case Floor floor -> {
+                lastVersion = Math.max(lastVersion, floor.lastVersion());
+                longestTtlMillis = Math.max(longestTtlMillis, floor.longestTtlMillis());
+            }
+            case Summary next -> {
+                generationNanos = next.generation() == summary.generation() ? generationNanos : now.nanos();
+                summary = next;
+                lastVersion = Math.max(lastVersion, next.lastVersion());
+                longestTtlMillis = Math.max(longestTtlMillis, next.longestTtlMillis());
+            }
         }
     }
 

@@ -159,6 +159,7 @@ final class ClusterClient {
         }
     }
 
+    @SuppressWarnings("deprecation") // The address was checked as a URL, whose syntax is wider than that of URI.
     private HttpURLConnection open(String node, NodeRequest call) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) new URL(node + call.path()).openConnection();
         if (tls != null && connection instanceof HttpsURLConnection https) {

@@ -23,12 +23,11 @@ public record CommandContext(Map<String, String> environment, InputStream in, Ou
     private static final String PROPERTY = "grapevine.terminal";
 
     public static CommandContext ofProcess() {
-        // Not a FileInputStream of its own: in Java 17 that asks a pipe for its position, and fails.
         return new CommandContext(System.getenv(), System.in, new FileOutputStream(FileDescriptor.out), isTerminal(),
                 new PrintWriter(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
     }
 
-    /** {@code System.console()} does not tell: in Java 17 it is null if only the input is a pipe, and from Java 22 on there always is one. */
+    /** {@code System.console()} is only the last resort, because it is also null if only the input is a pipe. */
     private static boolean isTerminal() {
         String told = System.getProperty(PROPERTY);
         if (told != null) {

@@ -32,7 +32,7 @@ final class LockCommand extends NodeCommand {
     private static final int NOT_GIVEN = 125;
     private static final int NOT_EXECUTABLE = 126;
     private static final int NO_SUCH_COMMAND = 127;
-    /** The number of the system's error, {@code error=2,} or, from JDK 25 on, {@code error: 2 (}. */
+    /** The number of the system's error, which the JDK prints as {@code error=2,} or {@code error: 2 (}. */
     private static final Pattern NO_FILE = Pattern.compile("error(=|: )2\\b");
 
     /** The longest that a node waits for a lock in one request. */

@@ -60,6 +60,7 @@ final class NodeOptions {
         return urls;
     }
 
+    @SuppressWarnings("deprecation") // URI finds no host in a name with an underscore, which Compose gives containers.
     private static boolean isNode(String text) {
         try {
             URL parsed = new URL(text);

@@ -51,14 +51,13 @@ record EntryRequest(Kind kind, int number, String ttl) {
     Command command(String key) {
         String path = HttpProtocol.encode(key);
         String target = path + "?ttl=" + ttl;
-        List<String> words =
-                switch (kind) {
-                    case PUT_NUMBER, PUT_DOCUMENT -> List.of("HTTP", "PUT", "/v1/entries/" + target, body());
-                    case ADD -> List.of("HTTP", "POST", "/v1/counters/" + target + "&add=" + number);
-                    case PATCH -> List.of("HTTP", "PATCH", "/v1/entries/" + target, body());
-                    case TOUCH -> List.of("HTTP", "POST", "/v1/touch/" + target);
-                    case DELETE -> List.of("HTTP", "DELETE", "/v1/entries/" + path);
-                };
+        List<String> words = switch (kind) {
+            case PUT_NUMBER, PUT_DOCUMENT -> List.of("HTTP", "PUT", "/v1/entries/" + target, body());
+            case ADD -> List.of("HTTP", "POST", "/v1/counters/" + target + "&add=" + number);
+            case PATCH -> List.of("HTTP", "PATCH", "/v1/entries/" + target, body());
+            case TOUCH -> List.of("HTTP", "POST", "/v1/touch/" + target);
+            case DELETE -> List.of("HTTP", "DELETE", "/v1/entries/" + path);
+        };
         String statuses = isPut() || isChange() ? "HTTP 20[014]" : "HTTP (204|404)";
         return new Command(
                 words,

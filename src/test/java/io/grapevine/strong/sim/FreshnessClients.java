@@ -123,12 +123,11 @@ final class FreshnessClients {
     }
 
     void write(NodeProcess node, String key, int padding) {
-        Kind kind =
-                switch (key) {
-                    case "document", "set" -> Kind.ADD;
-                    case "ttl" -> Kind.TOUCH;
-                    default -> padding == 0 && simulator.chance(0.3) ? Kind.DELETE : Kind.PUT;
-                };
+        Kind kind = switch (key) {
+            case "document", "set" -> Kind.ADD;
+            case "ttl" -> Kind.TOUCH;
+            default -> padding == 0 && simulator.chance(0.3) ? Kind.DELETE : Kind.PUT;
+        };
         write(node, key, kind, padding);
     }
 

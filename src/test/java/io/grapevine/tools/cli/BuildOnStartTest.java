@@ -40,7 +40,7 @@ final class BuildOnStartTest {
             }
         }
         tool("java", "echo \"java $*\"");
-        tool("javac", "echo javac 17.0.15");
+        tool("javac", "echo javac 25.0.3");
         tool("mvn", "echo built >>builds; echo jar >target/grapevine.jar");
     }
 
@@ -77,8 +77,8 @@ final class BuildOnStartTest {
         Files.delete(tools.resolve("mvn"));
         assertThat(run().status()).isEqualTo(1);
         assertThat(run().output()).contains("needs Maven");
-        tool("javac", "echo javac 1.8.0_402");
-        assertThat(run().output()).contains("version 17 or newer, but javac is older");
+        tool("javac", "echo javac 21.0.4");
+        assertThat(run().output()).contains("version 25 or newer, but javac is older");
         Files.delete(tools.resolve("javac"));
         assertThat(run().output()).contains("needs a JDK", "JAVA_HOME");
 

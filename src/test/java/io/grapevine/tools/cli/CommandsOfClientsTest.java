@@ -136,7 +136,7 @@ final class CommandsOfClientsTest {
         assertThat(err.toString()).contains("belongs to an upstream server");
     }
 
-    /** As a shell passes them on. In Java 17, a stream may ask a pipe for its length. */
+    /** As a shell passes them on. A pipe has no length that a stream could ask for. */
     @Test
     void takesWhatIsPipedIntoItsProcess() throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

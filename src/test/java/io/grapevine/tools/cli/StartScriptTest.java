@@ -80,10 +80,10 @@ final class StartScriptTest {
     @Test
     void laterStartsUseWhatTheJvmHasLearntOfThisJar() throws Exception {
         Path home = jdk("""
-                case $1 in -XX:ArchiveClassesAtExit=*) echo learnt >"${1#*=}"; echo once >>"${0%/bin/java}/rehearsals" ;; esac
+                case $1 in -XX:AOTCacheOutput=*) echo learnt >"${1#*=}"; echo once >>"${0%/bin/java}/rehearsals" ;; esac
                 printf '%s\\n' "$@"
                 """);
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17.0.9\"\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"26.0.1\"\n");
         Path jar = Files.writeString(directory.resolve("a jar"), "1");
         Path cache = directory.resolve("a cache");
         Map<String, String> environment = Map.of("JAVA_HOME", home.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", cache.toString());
@@ -96,7 +96,7 @@ final class StartScriptTest {
         run(environment, start);
         await().atMost(Patience.TIME).until(() -> files(cache).size() == 1 && files(cache).get(0).matches("[0-9-]+"));
         assertThat(run(environment, start).output.lines())
-                .startsWith("-XX:SharedArchiveFile=" + cache.resolve(files(cache).get(0))).endsWith("-jar", jar.toString(), "run", "a.json");
+                .startsWith("-XX:AOTCache=" + cache.resolve(files(cache).get(0))).endsWith("-jar", jar.toString(), "run", "a.json");
         assertThat(home.resolve("rehearsals")).hasContent("once");
 
         Files.writeString(jar, "another jar");
@@ -108,6 +108,18 @@ final class StartScriptTest {
         assertThat(run(environment, start).output.lines()).startsWith(G1);
     }
 
+    @Test
+    void anOldJavaIsNamedAndNotStarted() throws Exception {
+        Path home = jdk("echo started\n");
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.4\"\n");
+        Path jar = Files.writeString(directory.resolve("a jar"), "1");
+        Map<String, String> environment = Map.of("JAVA_HOME", home.toString(), "GRAPEVINE_JAR", jar.toString());
+        Ended ended = run(environment, List.of("sh", SCRIPT.toString(), "run", "a.json"));
+        assertThat(ended.status).isEqualTo(1);
+        assertThat(ended.output.lines()).singleElement().asString()
+                .startsWith("grapevine: " + home + "/bin/java is Java 21; allowed: 25 or newer");
+    }
+
     /** Other releases do not know the option, and would not start. */
     @Test
     void onlyAJvmThatKnowsTheOptionIsToldToAllowUnsafe() throws Exception {
@@ -115,11 +127,11 @@ final class StartScriptTest {
         Path jar = Files.writeString(directory.resolve("a jar"), "1");
         Map<String, String> environment = Map.of("JAVA_HOME", home.toString(), "GRAPEVINE_JAR", jar.toString(), "GRAPEVINE_CACHE", "");
         List<String> started = new ArrayList<>();
-        for (String version : List.of("21.0.4", "25.0.1", "29")) {
+        for (String version : List.of("25.0.1", "29")) {
             Files.writeString(home.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
             started.add(run(environment, List.of("sh", SCRIPT.toString(), "run", "a.json")).output.lines().findFirst().orElseThrow());
         }
-        assertThat(started).containsExactly(G1, "--sun-misc-unsafe-memory-access=allow", G1);
+        assertThat(started).containsExactly("--sun-misc-unsafe-memory-access=allow", G1);
     }
 
     @Test
