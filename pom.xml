@@ -83,7 +83,7 @@
     <tests.jvmOptions>
       -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:-UsePerfData -Xms512m -Xmn256m
       -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=error -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
-      -Dio.netty.iouring.pollAddMultishotEnabled=false
+      --enable-native-access=ALL-UNNAMED -Dio.netty.iouring.pollAddMultishotEnabled=false
     </tests.jvmOptions>
     <!-- The unit tests that take long. With -Dall, they run beside the tests with processes, which mostly wait. -->
     <tests.long>

@@ -68,7 +68,7 @@ final class HeapHeadroom {
                 if (jvm.getVMOption(MIN_FREE).getValue().equals(Mode.TIGHT.minFree)
                         && jvm.getVMOption(MAX_FREE).getValue().equals(Mode.TIGHT.maxFree)) {
                     HeapHeadroom headroom = new HeapHeadroom();
-                    emitter.addNotificationListener((event, unused) -> headroom.onEvent(event, jvm), null, null);
+                    emitter.addNotificationListener((event, _) -> headroom.onEvent(event, jvm), null, null);
                 }
             }
         }

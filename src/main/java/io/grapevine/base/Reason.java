@@ -48,35 +48,28 @@ public final class Reason {
 
     /** Describes exceptions that usually have no message; null for all others. */
     private static @Nullable String known(Throwable e) {
-        if (e instanceof ClosedChannelException) {
-            return "the connection or file is closed";
-        } else if (e instanceof UnsupportedAddressTypeException) {
-            return "the socket cannot send to an address of this kind";
-        } else if (e instanceof UnresolvedAddressException) {
-            return "no address is known for the name";
-        } else if (e instanceof ConnectException) {
+        return switch (e) {
+            case ClosedChannelException _ -> "the connection or file is closed";
+            case UnsupportedAddressTypeException _ -> "the socket cannot send to an address of this kind";
+            case UnresolvedAddressException _ -> "no address is known for the name";
             // Java's HTTP client says the same for a name without an address.
-            return e.getCause() instanceof UnresolvedAddressException ? "no address is known for the name" : "nobody accepts connections at the address";
-        } else if (e instanceof TimeoutException) {
-            return "it took too long";
-        } else if (e instanceof CancellationException) {
-            return "it was cancelled";
-        }
-        return null;
+            case ConnectException _ when e.getCause() instanceof UnresolvedAddressException ->
+                "no address is known for the name";
+            case ConnectException _ -> "nobody accepts connections at the address";
+            case TimeoutException _ -> "it took too long";
+            case CancellationException _ -> "it was cancelled";
+            default -> null;
+        };
     }
 
     private static String ofFile(FileSystemException e) {
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        } else if (e instanceof NoSuchFileException) {
-            return "no such file or directory";
-        } else if (e instanceof FileAlreadyExistsException) {
-            return "a file is in its place";
-        } else if (e instanceof NotDirectoryException) {
-            return "it is not a directory";
-        } else if (e instanceof DirectoryNotEmptyException) {
-            return "it is a directory with something in it";
-        }
-        return e.getClass().getSimpleName();
+        return switch (e) {
+            case AccessDeniedException _ -> "permission denied";
+            case NoSuchFileException _ -> "no such file or directory";
+            case FileAlreadyExistsException _ -> "a file is in its place";
+            case NotDirectoryException _ -> "it is not a directory";
+            case DirectoryNotEmptyException _ -> "it is a directory with something in it";
+            default -> e.getClass().getSimpleName();
+        };
     }
 }

@@ -272,20 +272,24 @@ public final class NodeConfigBuilder {
     }
 
     private static JsonNode node(String name, @Nullable Object value) {
-        if (value instanceof Map<?, ?> fields) {
-            ObjectNode object = JsonNodeFactory.instance.objectNode();
-            fields.forEach((key, each) -> object.set(String.valueOf(key), node(name, each)));
-            return object;
-        } else if (value instanceof Collection<?> values) {
-            ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            values.forEach(each -> array.add(node(name, each)));
-            return array;
-        } else if (value instanceof Boolean flag) {
-            return JsonNodeFactory.instance.booleanNode(flag);
-        } else if (value instanceof Integer || value instanceof Long) {
-            return JsonNodeFactory.instance.numberNode(((Number) value).longValue());
-        }
-        return text(name, value instanceof Duration duration ? Durations.format(duration) : value == null ? null : value.toString());
+        return switch (value) {
+            case Map<?, ?> fields -> {
+                ObjectNode object = JsonNodeFactory.instance.objectNode();
+                fields.forEach((key, each) -> object.set(String.valueOf(key), node(name, each)));
+                yield object;
+            }
+            case Collection<?> values -> {
+                ArrayNode array = JsonNodeFactory.instance.arrayNode();
+                values.forEach(each -> array.add(node(name, each)));
+                yield array;
+            }
+            case Boolean flag -> JsonNodeFactory.instance.booleanNode(flag);
+            case Integer number -> JsonNodeFactory.instance.numberNode(number.longValue());
+            case Long number -> JsonNodeFactory.instance.numberNode(number.longValue());
+            case Duration duration -> text(name, Durations.format(duration));
+            case null -> text(name, null);
+            default -> text(name, value.toString());
+        };
     }
 
     private static ArrayNode list(String argument, String... values) {

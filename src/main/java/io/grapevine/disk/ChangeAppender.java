@@ -103,7 +103,7 @@ final class ChangeAppender {
     private boolean tryAppend(ChangeFile to, boolean endsRun, Runnable betweenSlices, BooleanSupplier givenUp) {
         try {
             Outcome outcome = to.append(endsRun, section.room(settings).limit(), () -> {
-                var unused = givenUp.getAsBoolean();
+                var _ = givenUp.getAsBoolean();
                 betweenSlices.run();
             });
             if (outcome == Outcome.COMPLETE) {

@@ -48,7 +48,7 @@ public final class RosterSaver {
             node.restoreRoster(now, loaded, this::save);
             node.restoreAddressBook(book, this::saveBook);
         });
-        var unused = thread.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::retry, RETRY_MILLIS, RETRY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Closes this as soon as the node waits for no save. Returns whether all writing has ended. */

@@ -20,15 +20,16 @@ final class InvalidRequest {
 
     static void answer(HttpServerRequest request) {
         Throwable cause = request.decoderResult().cause();
-        if (cause instanceof RefusedRequestException refusal) {
-            answer(request, refusal.status(), refusal.detail());
-        } else if (cause instanceof TooLongHttpLineException) {
-            answer(request, 414, "a request line has at most " + HttpSettings.MAX_REQUEST_LINE_BYTES + " bytes");
-        } else if (cause instanceof TooLongHttpHeaderException) {
-            answer(request, 431, "a request's headers have at most " + HttpSettings.MAX_HEADER_BYTES + " bytes");
-        } else {
-            String why = cause.getMessage();
-            answer(request, 400, "the request is not valid HTTP" + (why == null ? "" : ": " + why));
+        switch (cause) {
+            case RefusedRequestException refusal -> answer(request, refusal.status(), refusal.detail());
+            case TooLongHttpLineException _ ->
+                answer(request, 414, "a request line has at most " + HttpSettings.MAX_REQUEST_LINE_BYTES + " bytes");
+            case TooLongHttpHeaderException _ ->
+                answer(request, 431, "a request's headers have at most " + HttpSettings.MAX_HEADER_BYTES + " bytes");
+            default -> {
+                String why = cause.getMessage();
+                answer(request, 400, "the request is not valid HTTP" + (why == null ? "" : ": " + why));
+            }
         }
     }
 

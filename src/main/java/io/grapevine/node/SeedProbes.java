@@ -48,7 +48,7 @@ final class SeedProbes {
         bySeed.keySet().retainAll(silentSeeds);
         List<Address> occupied = new ArrayList<>();
         for (Address seed : silentSeeds) {
-            Probe probe = bySeed.computeIfAbsent(seed, unused -> new Probe(now.nanos() - INTERVAL_NANOS));
+            Probe probe = bySeed.computeIfAbsent(seed, _ -> new Probe(now.nanos() - INTERVAL_NANOS));
             if (!probe.isOpen && now.nanos() - probe.startedNanos >= INTERVAL_NANOS && byStream.size() < MAX_OPEN) {
                 probe.isOpen = true;
                 probe.startedNanos = now.nanos();

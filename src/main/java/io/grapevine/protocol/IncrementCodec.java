@@ -36,27 +36,32 @@ final class IncrementCodec {
     private IncrementCodec() {}
 
     static void write(ByteWriter out, SnapshotBlock block) {
-        if (block instanceof Increment increment) {
-            out.u8(INCREMENT);
-            out.fixed32(increment.follows());
-            out.count(increment.wallMillis());
-            out.count(increment.elapsedNanos());
-            out.u8(increment.endsRun() ? 1 : 0);
-        } else if (block instanceof Edit edit) {
-            out.u8(EDIT);
-            writeEdit(out, edit);
-        } else if (block instanceof Ttls ttls) {
-            out.u8(TTLS);
-            for (EntryTtl ttl : ttls.entries()) {
-                DotsCodec.write(out, ttl.dot());
-                out.clock(ttl.touch());
-                out.clock(ttl.creation());
-                EntryCodec.writeLeft(out, ttl.leftNanos());
+        switch (block) {
+            case Increment increment -> {
+                out.u8(INCREMENT);
+                out.fixed32(increment.follows());
+                out.count(increment.wallMillis());
+                out.count(increment.elapsedNanos());
+                out.u8(increment.endsRun() ? 1 : 0);
             }
-            out.end();
-        } else {
-            out.u8(UNKNOWN);
-            DotsCodec.writeSets(out, ((Unknown) block).dots());
+            case Edit edit -> {
+                out.u8(EDIT);
+                writeEdit(out, edit);
+            }
+            case Ttls ttls -> {
+                out.u8(TTLS);
+                for (EntryTtl ttl : ttls.entries()) {
+                    DotsCodec.write(out, ttl.dot());
+                    out.clock(ttl.touch());
+                    out.clock(ttl.creation());
+                    EntryCodec.writeLeft(out, ttl.leftNanos());
+                }
+                out.end();
+            }
+            default -> {
+                out.u8(UNKNOWN);
+                DotsCodec.writeSets(out, ((Unknown) block).dots());
+            }
         }
     }
 

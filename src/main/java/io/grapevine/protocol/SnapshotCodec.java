@@ -54,41 +54,47 @@ public final class SnapshotCodec {
 
     private static void write(ByteWriter out, SnapshotBlock block) {
         out.beginMessage(null);
-        if (block instanceof Head head) {
-            out.u8(HEAD);
-            out.text(head.cluster());
-            out.count(head.wallMillis());
-            out.count(head.entries());
-            out.count(head.liveBytes());
-        } else if (block instanceof Entries entries) {
-            out.u8(ENTRIES);
-            EntryCodec.writeList(out, entries.versions());
-        } else if (block instanceof Dead dead) {
-            out.u8(DEAD);
-            DotsCodec.writeSets(out, dead.dots());
-        } else if (block instanceof Touches touches) {
-            out.u8(TOUCHES);
-            for (TouchedEntry entry : touches.entries()) {
-                DotsCodec.write(out, entry.dot());
-                out.clock(entry.touch());
-                EntryCodec.writeLeft(out, entry.leftNanos());
+        switch (block) {
+            case Head head -> {
+                out.u8(HEAD);
+                out.text(head.cluster());
+                out.count(head.wallMillis());
+                out.count(head.entries());
+                out.count(head.liveBytes());
             }
-            out.end();
-        } else if (block instanceof Strong strong) {
-            byte[] piece = new byte[strong.piece().remaining()];
-            strong.piece().duplicate().get(piece);
-            out.u8(STRONG);
-            out.u8(strong.version());
-            out.count(strong.wallMillis());
-            out.u8(strong.endsChunk() ? 1 : 0);
-            out.bytes(piece);
-        } else if (block instanceof End end) {
-            out.u8(END);
-            out.count(end.entries());
-            out.clock(end.clock());
-            out.fixed32(end.checksum());
-        } else {
-            IncrementCodec.write(out, block);
+            case Entries entries -> {
+                out.u8(ENTRIES);
+                EntryCodec.writeList(out, entries.versions());
+            }
+            case Dead dead -> {
+                out.u8(DEAD);
+                DotsCodec.writeSets(out, dead.dots());
+            }
+            case Touches touches -> {
+                out.u8(TOUCHES);
+                for (TouchedEntry entry : touches.entries()) {
+                    DotsCodec.write(out, entry.dot());
+                    out.clock(entry.touch());
+                    EntryCodec.writeLeft(out, entry.leftNanos());
+                }
+                out.end();
+            }
+            case Strong strong -> {
+                byte[] piece = new byte[strong.piece().remaining()];
+                strong.piece().duplicate().get(piece);
+                out.u8(STRONG);
+                out.u8(strong.version());
+                out.count(strong.wallMillis());
+                out.u8(strong.endsChunk() ? 1 : 0);
+                out.bytes(piece);
+            }
+            case End end -> {
+                out.u8(END);
+                out.count(end.entries());
+                out.clock(end.clock());
+                out.fixed32(end.checksum());
+            }
+            default -> IncrementCodec.write(out, block);
         }
     }
 

@@ -383,69 +383,72 @@ public final class Replication {
         if (peerState != null) {
             peerState.onMessage(now);
         }
-        if (message instanceof Delta delta) {
-            deltas.onDelta(now, from, peerState, delta);
-        } else if (message instanceof DeltaAck ack) {
-            if (peerState != null) {
-                activePeers.onAck(now, peerState, ack);
-                backlog.onHeard(peerState);
+        switch (message) {
+            case Delta delta -> deltas.onDelta(now, from, peerState, delta);
+            case DeltaAck ack -> {
+                if (peerState != null) {
+                    activePeers.onAck(now, peerState, ack);
+                    backlog.onHeard(peerState);
+                }
             }
-        } else if (message instanceof Batch batch) {
-            deltaReceiver.onBatch(now, from, batch);
-        } else if (message instanceof BatchAck ack) {
-            if (peerState != null) {
-                handover.onAck(peerState, ack);
+            case Batch batch -> deltaReceiver.onBatch(now, from, batch);
+            case BatchAck ack -> {
+                if (peerState != null) {
+                    handover.onAck(peerState, ack);
+                }
             }
-        } else if (message instanceof Gossip said) {
-            if (peerState != null) {
-                boolean hasSameMembers = said.membersHash() == gossip.membersHash();
-                resync.onGossip(now, peerState, said.skipsReceiver(), hasSameMembers);
-                gossip.onGossip(now, peerState, said);
+            case Gossip said -> {
+                if (peerState != null) {
+                    boolean hasSameMembers = said.membersHash() == gossip.membersHash();
+                    resync.onGossip(now, peerState, said.skipsReceiver(), hasSameMembers);
+                    gossip.onGossip(now, peerState, said);
+                }
             }
-        } else if (message instanceof Announce announce) {
-            deltas.onAnnounce(now, from, announce);
-        } else if (message instanceof Pull pull) {
-            pullServer.onPull(now, from, pull);
-        } else if (message instanceof PullAnswer answer) {
-            pulls.onAnswer(now, from, answer);
-        } else if (message instanceof BirthQuery query) {
-            if (query.from() != 0 || antiEntropy.yieldTo(sender)) {
-                recentDots.onQuery(now, from, query);
+            case Announce announce -> deltas.onAnnounce(now, from, announce);
+            case Pull pull -> pullServer.onPull(now, from, pull);
+            case PullAnswer answer -> pulls.onAnswer(now, from, answer);
+            case BirthQuery query -> {
+                if (query.from() != 0 || antiEntropy.yieldTo(sender)) {
+                    recentDots.onQuery(now, from, query);
+                }
             }
-        } else if (message instanceof Served served) {
-            served.keyHashes().forEach(keyHash -> map.eviction().served(keyHash, now));
-        } else if (message instanceof OriginQuery query) {
-            if (peerState != null) {
-                peerState.isLoading = false;
+            case Served served -> served.keyHashes().forEach(keyHash -> map.eviction().served(keyHash, now));
+            case OriginQuery query -> {
+                if (peerState != null) {
+                    peerState.isLoading = false;
+                }
+                digestServer.onOriginQuery(from, query);
             }
-            digestServer.onOriginQuery(from, query);
-        } else if (message instanceof RangeQuery query) {
-            digestServer.onRangeQuery(from, query);
-        } else if (message instanceof RangeDigests digests && digests.level() == 0) {
-            if (peerState != null && !evictor.isFull()) {
-                touchRepair.onDigests(now, peerState, digests);
-                antiEntropy.onMessage(now, peerState.origin, digests);
+            case RangeQuery query -> digestServer.onRangeQuery(from, query);
+            case RangeDigests digests when digests.level() == 0 -> {
+                if (peerState != null && !evictor.isFull()) {
+                    touchRepair.onDigests(now, peerState, digests);
+                    antiEntropy.onMessage(now, peerState.origin, digests);
+                }
             }
-        } else if (message instanceof TouchQuery || message instanceof FreedDots) {
-            if (peerState != null) {
-                touchServer.onMessage(from, message);
+            case TouchQuery _, FreedDots _ -> {
+                if (peerState != null) {
+                    touchServer.onMessage(from, message);
+                }
             }
-        } else if (message instanceof TouchAnswer answer && answer.exchange() == ExpiryConfirmation.EXCHANGE) {
-            confirmation.onAnswer(sender, answer, gossip.membersHash());
-        } else if (message instanceof OriginList list && list.exchange() == DrainCheck.EXCHANGE) {
-            drainCheck.onOrigins(list);
-        } else if (message instanceof RangeState state && state.exchange() == CopyQueries.EXCHANGE) {
-            if (peerState != null) {
-                queries.onState(peerState, state);
+            case TouchAnswer answer when answer.exchange() == ExpiryConfirmation.EXCHANGE ->
+                confirmation.onAnswer(sender, answer, gossip.membersHash());
+            case OriginList list when list.exchange() == DrainCheck.EXCHANGE -> drainCheck.onOrigins(list);
+            case RangeState state when state.exchange() == CopyQueries.EXCHANGE -> {
+                if (peerState != null) {
+                    queries.onState(peerState, state);
+                }
             }
-        } else if (message instanceof KeyVersions versions) {
-            // The peer would apply the removal that an answer reports. Without one, it asks again.
-            if (peerState != null && (versions.isAnswer() || !moves.withholdsRemoval(versions.keyHash()))) {
-                queries.onVersions(now, peerState, versions);
+            case KeyVersions versions -> {
+                // The peer would apply the removal that an answer reports. Without one, it asks again.
+                if (peerState != null && (versions.isAnswer() || !moves.withholdsRemoval(versions.keyHash()))) {
+                    queries.onVersions(now, peerState, versions);
+                }
             }
-        } else {
-            // Replies to the queries of an exchange.
-            antiEntropy.onMessage(now, sender, message);
+            default -> {
+                // Replies to the queries of an exchange.
+                antiEntropy.onMessage(now, sender, message);
+            }
         }
         runPending(now);
     }

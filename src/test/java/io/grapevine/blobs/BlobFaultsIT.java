@@ -148,12 +148,13 @@ class BlobFaultsIT {
         for (Path file : files(node)) {
             int kind = random.nextInt(8);
             try {
-                if (kind == 0) {
-                    Files.delete(file);
-                } else if (kind == 1) {
-                    ColumnStoreTest.overwrite(file, random.nextLong(Files.size(file)), (byte) 1);
-                } else if (kind == 2) {
-                    ColumnStoreTest.overwrite(file, Files.size(file) - 1 - random.nextInt(ColumnFormat.END_BYTES), (byte) 1);
+                switch (kind) {
+                    case 0 -> Files.delete(file);
+                    case 1 -> ColumnStoreTest.overwrite(file, random.nextLong(Files.size(file)), (byte) 1);
+                    case 2 ->
+                        ColumnStoreTest.overwrite(file, Files.size(file) - 1 - random.nextInt(ColumnFormat.END_BYTES),
+                                (byte) 1);
+                    default -> {}
                 }
             } catch (NoSuchFileException e) {
                 // The blob has ended meanwhile.

@@ -173,7 +173,7 @@ final class SessionTraffic implements AutoCloseable {
                 logIn();
                 return;
             }
-            int number = loggedIn.remove(random.nextInt(loggedIn.size()));
+            int number = loggedIn.remove(/* index */ random.nextInt(loggedIn.size()));
             if (call(number, servers::remove, true)) {
                 loggedOut.add(number);
             }

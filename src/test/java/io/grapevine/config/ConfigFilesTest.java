@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ final class ConfigFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsWhatBeginsWithAByteOrderMark(String charset) throws Exception {
+    void readsWhatBeginsWithAByteOrderMark(Charset charset) throws Exception {
         Path file = directory.resolve("marked.json");
         Files.write(file, "\uFEFF{\"name\":\"a\",\"http\":{\"port\":1}}".getBytes(charset));
         assertThat(reader.read(file).http().port()).isEqualTo(1);
@@ -72,7 +73,7 @@ final class ConfigFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void readsUtf16WithoutAMark(String charset) throws Exception {
+    void readsUtf16WithoutAMark(Charset charset) throws Exception {
         Path file = directory.resolve("plain.json");
         Files.write(file, "{\r\n\"name\": \"a\" }\r\n".getBytes(charset));
         assertThat(reader.read(file).name()).isEqualTo("a");

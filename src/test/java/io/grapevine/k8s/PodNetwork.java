@@ -43,7 +43,7 @@ final class PodNetwork implements AutoCloseable {
 
     /** Returns a free slot with another address than the previous pod had there. */
     int take() {
-        return free.remove(0);
+        return free.removeFirst();
     }
 
     /** Returns a free slot with an address that another pod had. */

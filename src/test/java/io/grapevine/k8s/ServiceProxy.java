@@ -26,7 +26,7 @@ final class ServiceProxy implements AutoCloseable {
         this.network = network;
         this.slot = slot;
         this.port = port;
-        var unused = proxy.scheduleWithFixedDelay(
+        var _ = proxy.scheduleWithFixedDelay(
                 () -> program(endpoints.addresses()), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -68,19 +68,14 @@ final class Host {
     }
 
     private static Origin member(MembershipEvent event) {
-        if (event instanceof MembershipEvent.Suspected suspected) {
-            return suspected.member().origin();
-        } else if (event instanceof MembershipEvent.Died died) {
-            return died.member().origin();
-        } else if (event instanceof MembershipEvent.Left left) {
-            return left.member().origin();
-        } else if (event instanceof MembershipEvent.Recovered recovered) {
-            return recovered.member().origin();
-        } else if (event instanceof MembershipEvent.Joined joined) {
-            return joined.member().origin();
-        } else if (event instanceof MembershipEvent.Updated updated) {
-            return updated.member().origin();
-        }
-        return new Origin(0, 0);
+        return switch (event) {
+            case MembershipEvent.Suspected suspected -> suspected.member().origin();
+            case MembershipEvent.Died died -> died.member().origin();
+            case MembershipEvent.Left left -> left.member().origin();
+            case MembershipEvent.Recovered recovered -> recovered.member().origin();
+            case MembershipEvent.Joined joined -> joined.member().origin();
+            case MembershipEvent.Updated updated -> updated.member().origin();
+            default -> new Origin(0, 0);
+        };
     }
 }

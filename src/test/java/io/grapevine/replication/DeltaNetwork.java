@@ -336,17 +336,17 @@ final class DeltaNetwork {
     }
 
     private String describe(ReplicationMessage.Item item) {
-        if (item instanceof ReplicationMessage.Write write) {
-            return "Write " + name(write.version().dot()) + " kills " + names(write.kills());
-        } else if (item instanceof ReplicationMessage.Edit edit) {
-            return "Edit " + name(edit.dot()) + " of " + name(edit.old()) + " kills " + names(edit.kills());
-        } else if (item instanceof ReplicationMessage.Patch patch) {
-            return "Patch " + name(patch.dot()) + " of " + name(patch.old()) + " kills " + names(patch.kills());
-        } else if (item instanceof ReplicationMessage.Announcement announcement) {
-            return "Announcement " + name(announcement.dot()) + " kills " + names(announcement.kills());
-        } else if (item instanceof ReplicationMessage.Deaths deaths) {
-            return "Deaths " + names(deaths.dots());
-        }
-        return item.toString();
+        return switch (item) {
+            case ReplicationMessage.Write write ->
+                "Write " + name(write.version().dot()) + " kills " + names(write.kills());
+            case ReplicationMessage.Edit edit ->
+                "Edit " + name(edit.dot()) + " of " + name(edit.old()) + " kills " + names(edit.kills());
+            case ReplicationMessage.Patch patch ->
+                "Patch " + name(patch.dot()) + " of " + name(patch.old()) + " kills " + names(patch.kills());
+            case ReplicationMessage.Announcement announcement ->
+                "Announcement " + name(announcement.dot()) + " kills " + names(announcement.kills());
+            case ReplicationMessage.Deaths deaths -> "Deaths " + names(deaths.dots());
+            default -> item.toString();
+        };
     }
 }

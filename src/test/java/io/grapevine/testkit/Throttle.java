@@ -26,8 +26,7 @@ public final class Throttle implements AutoCloseable {
     private synchronized void step(boolean stops) {
         if (!isClosed) {
             (stops ? stop : resume).run();
-            var unused =
-                    timer.schedule(() -> step(!stops), (stops ? stopped : running).toNanos(), TimeUnit.NANOSECONDS);
+            var _ = timer.schedule(() -> step(!stops), (stops ? stopped : running).toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 

@@ -106,32 +106,35 @@ final class RandomValues {
     private static TypedValue changed(TypedValue value, Write write, byte[] name, byte[] text, boolean remove, boolean add, int integer, String amount,
             double score) {
         try {
-            if (value instanceof CounterValue counter) {
-                return add ? counter.add(write, integer) : counter.add(write, amount);
-            } else if (value instanceof HashValue hash) {
-                return remove ? hash.remove(write, name)
-                        : integer == 0 && hash.contains(name) ? hash.expire(write, name, text.length == 0 ? HashValue.NEVER : 1_000 + text.length)
-                        : add ? hash.add(write, name, amount)
-                        : hash.put(write, name, text);
-            } else if (value instanceof SetValue set) {
-                return remove ? set.remove(write, name) : set.add(write, name);
-            } else if (value instanceof HyperLogLogValue sketch) {
-                HyperLogLog changed = sketch.read();
-                changed.add(text);
-                changed.add(amount.getBytes(StandardCharsets.UTF_8));
-                return sketch.set(write, changed);
-            } else if (value instanceof StreamValue stream) {
-                return changed(stream, write, new StreamId(name[0], integer), text, remove, add);
-            } else if (value instanceof DocumentValue document) {
-                return changed(document, write, name, text, remove, add, integer, amount);
-            } else if (value instanceof BloomValue filter) {
-                return remove ? filter.reserve(write, new BloomSettings(0.1, 2 + text.length, 1)) : filter.add(write, (amount + integer).getBytes(StandardCharsets.UTF_8));
-            } else if (value instanceof ListValue list) {
-                return new ListValue(remove ? list.fields().remove(write, name) : list.fields().set(write, name, text));
-            } else {
-                SortedSetValue sorted = (SortedSetValue) value;
-                return remove ? sorted.remove(write, name) : add ? sorted.add(write, name, score) : sorted.put(write, name, score);
-            }
+            return switch (value) {
+                case CounterValue counter -> add ? counter.add(write, integer) : counter.add(write, amount);
+                case HashValue hash ->
+                    remove ? hash.remove(write, name)
+                            : integer == 0 && hash.contains(name)
+                                    ? hash.expire(write, name, text.length == 0 ? HashValue.NEVER : 1_000 + text.length)
+                            : add ? hash.add(write, name, amount)
+                            : hash.put(write, name, text);
+                case SetValue set -> remove ? set.remove(write, name) : set.add(write, name);
+                case HyperLogLogValue sketch -> {
+                    HyperLogLog changed = sketch.read();
+                    changed.add(text);
+                    changed.add(amount.getBytes(StandardCharsets.UTF_8));
+                    yield sketch.set(write, changed);
+                }
+                case StreamValue stream -> changed(stream, write, new StreamId(name[0], integer), text, remove, add);
+                case DocumentValue document -> changed(document, write, name, text, remove, add, integer, amount);
+                case BloomValue filter ->
+                    remove ? filter.reserve(write, new BloomSettings(0.1, 2 + text.length, 1))
+                            : filter.add(write, (amount + integer).getBytes(StandardCharsets.UTF_8));
+                case ListValue list ->
+                    new ListValue(remove ? list.fields().remove(write, name) : list.fields().set(write, name, text));
+                default -> {
+                    SortedSetValue sorted = (SortedSetValue) value;
+                    yield remove ? sorted.remove(write, name)
+                            : add ? sorted.add(write, name, score)
+                            : sorted.put(write, name, score);
+                }
+            };
         } catch (RefusedWriteException e) {
             return value;
         }

@@ -21,6 +21,7 @@ import io.grapevine.strong.StrongService;
 import io.grapevine.strong.StrongView;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -160,7 +161,8 @@ final class ClientFailover {
         RedisNode target = topology == null || topology.isPrimary() ? null : topology.primary();
         boolean isCurrent = topology != null && !topology.self().isReady();
         if (isCurrent && target != null && target.isReady()) {
-            redis.announceMove(config.moveClients() ? target : null, (int) TimeUnit.MILLISECONDS.toSeconds(LINGER_MILLIS));
+            int lingerSeconds = (int) Duration.ofMillis(LINGER_MILLIS).toSeconds();
+            redis.announceMove(config.moveClients() ? target : null, lingerSeconds);
             return vertx.timer(LINGER_MILLIS, TimeUnit.MILLISECONDS);
         }
         if (Deadlines.isDue(System.nanoTime(), deadlineNanos)

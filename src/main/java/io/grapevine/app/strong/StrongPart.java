@@ -165,7 +165,7 @@ public final class StrongPart implements NodePart {
         Path directory = config.disk() == null ? null : Path.of(config.disk().directory());
         abandoned = new AbandonedStates(driver, config.cluster(), directory);
         // Only the first look is needed while there are no files, and the disk works now.
-        var unused = abandoned.files();
+        var _ = abandoned.files();
         service.setArchive(abandoned);
         if (!settings.prefixes().isEmpty() || directory != null && DiskSurvey.hasLog(directory, config.name())) {
             core.keys().owners().setKnown(prefixesKnown);

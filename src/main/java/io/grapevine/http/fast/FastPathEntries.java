@@ -185,7 +185,7 @@ public final class FastPathEntries {
                 part.getBytes(part.readerIndex(), packed, at, part.readableBytes());
                 at += part.readableBytes();
             }
-            return admitPut(unused -> request, packed, options);
+            return admitPut(_ -> request, packed, options);
         } catch (BadRequestException | RuntimeException | Error e) {
             return null;
         }

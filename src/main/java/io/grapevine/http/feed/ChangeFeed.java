@@ -8,6 +8,7 @@ import io.grapevine.http.exchange.HttpLoop;
 import io.grapevine.http.guard.AccessGuard;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -183,7 +184,7 @@ final class ChangeFeed {
             try {
                 reader.sendList();
             } finally {
-                vertx.setTimer(TimeUnit.NANOSECONDS.toMillis(Scan.PAUSE_NANOS), timer -> runPart());
+                vertx.setTimer(Duration.ofNanos(Scan.PAUSE_NANOS).toMillis(), timer -> runPart());
             }
         }
     }

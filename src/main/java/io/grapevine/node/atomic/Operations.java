@@ -67,16 +67,19 @@ public final class Operations {
      * @param version for a token or a renewal
      */
     public static Outcome onLock(Operation operation, @Nullable LockEntry held, boolean isExpired, long version) {
-        if (operation instanceof Acquire acquire) {
-            return held != null && !isExpired ? Outcome.of(Status.CONDITION_FAILED, held)
-                    : Outcome.of(Status.DONE, new LockEntry(version, acquire.ttlMillis(), version, acquire.holder()));
-        } else if (operation instanceof Renew renew) {
-            return held == null || held.token() != renew.token() ? Outcome.of(Status.NOT_FOUND, held)
-                    : Outcome.of(Status.DONE, new LockEntry(held.token(), renew.ttlMillis(), version, held.holder()));
-        } else if (operation instanceof Release release) {
-            return held == null || held.token() != release.token() ? Outcome.of(Status.NOT_FOUND, held) : Outcome.DONE;
-        }
-        return Outcome.of(held == null ? Status.NOT_FOUND : Status.DONE, held);
+        return switch (operation) {
+            case Acquire acquire ->
+                held != null && !isExpired ? Outcome.of(Status.CONDITION_FAILED, held)
+                        : Outcome.of(Status.DONE,
+                                new LockEntry(version, acquire.ttlMillis(), version, acquire.holder()));
+            case Renew renew ->
+                held == null || held.token() != renew.token() ? Outcome.of(Status.NOT_FOUND, held)
+                        : Outcome.of(Status.DONE,
+                                new LockEntry(held.token(), renew.ttlMillis(), version, held.holder()));
+            case Release release ->
+                held == null || held.token() != release.token() ? Outcome.of(Status.NOT_FOUND, held) : Outcome.DONE;
+            default -> Outcome.of(held == null ? Status.NOT_FOUND : Status.DONE, held);
+        };
     }
 
     /** How long a node has to wait by its own monotonic clock, until a ttl is also over by that of the holder. */

@@ -70,18 +70,18 @@ final class MirroredMeters {
 
     /** Null for a kind that nodes do not have. */
     private @Nullable Meter mirror(Meter meter) {
-        if (meter instanceof Gauge gauge) {
-            return Gauge.builder(meter.getId().getName(), gauge, fresh(Gauge::value))
-                    .description(meter.getId().getDescription()).tags(tags(meter)).register(target);
-        } else if (meter instanceof FunctionCounter counter) {
-            return counter(counter, fresh(FunctionCounter::count));
-        } else if (meter instanceof Counter counter) {
-            return counter(counter, Counter::count);
-        } else if (meter instanceof Timer timer) {
-            return FunctionTimer.builder(meter.getId().getName(), timer, Timer::count, t -> t.totalTime(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS)
-                    .description(meter.getId().getDescription()).tags(tags(meter)).register(target);
-        }
-        return null;
+        return switch (meter) {
+            case Gauge gauge ->
+                Gauge.builder(meter.getId().getName(), gauge, fresh(Gauge::value))
+                        .description(meter.getId().getDescription()).tags(tags(meter)).register(target);
+            case FunctionCounter counter -> counter(counter, fresh(FunctionCounter::count));
+            case Counter counter -> counter(counter, Counter::count);
+            case Timer timer ->
+                FunctionTimer.builder(meter.getId().getName(), timer, Timer::count,
+                                t -> t.totalTime(TimeUnit.NANOSECONDS), TimeUnit.NANOSECONDS)
+                        .description(meter.getId().getDescription()).tags(tags(meter)).register(target);
+            default -> null;
+        };
     }
 
     private <M extends Meter> Meter counter(M meter, ToDoubleFunction<M> value) {

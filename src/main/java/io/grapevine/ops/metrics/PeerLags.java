@@ -21,8 +21,8 @@ final class PeerLags {
     static final int MAX_PEERS = 64;
 
     private static final Comparator<Map.Entry<String, ReplicationLag>> FURTHEST_FIRST = Comparator
-            .comparing((Map.Entry<String, ReplicationLag> peer) -> peer.getValue().dots())
-            .thenComparing(peer -> peer.getValue().nanos())
+            .comparingLong((Map.Entry<String, ReplicationLag> peer) -> peer.getValue().dots())
+            .thenComparingLong(peer -> peer.getValue().nanos())
             .reversed()
             .thenComparing(Map.Entry::getKey);
 

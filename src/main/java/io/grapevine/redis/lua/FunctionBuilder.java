@@ -141,20 +141,20 @@ final class FunctionBuilder {
 
     /** Reduces an expression to one value: a {@link Value} or a {@link Pending}. */
     Expression load(Expression expression) {
-        if (expression instanceof Local local) {
-            return new Value(local.register(), local.name());
-        } else if (expression instanceof Captured captured) {
-            return new Pending(emit(Op.GET_UPVALUE, 0, captured.index(), 0), captured.name());
-        } else if (expression instanceof Global global) {
-            return new Pending(emit(Op.GET_GLOBAL, 0, global.key(), 0), global.name());
-        } else if (expression instanceof Field field) {
-            release(field.key());
-            release(field.table().operand());
-            Instruction read = emit(Op.GET_FIELD, 0, field.table().operand(), field.key());
-            read.names = memory.share(Collections.singletonList(field.table().name()));
-            return new Pending(read, field.name());
-        }
-        return expression instanceof Multiple multiple ? new Value(multiple.instruction().a, null) : expression;
+        return switch (expression) {
+            case Local local -> new Value(local.register(), local.name());
+            case Captured captured -> new Pending(emit(Op.GET_UPVALUE, 0, captured.index(), 0), captured.name());
+            case Global global -> new Pending(emit(Op.GET_GLOBAL, 0, global.key(), 0), global.name());
+            case Field field -> {
+                release(field.key());
+                release(field.table().operand());
+                Instruction read = emit(Op.GET_FIELD, 0, field.table().operand(), field.key());
+                read.names = memory.share(Collections.singletonList(field.table().name()));
+                yield new Pending(read, field.name());
+            }
+            case Multiple multiple -> new Value(multiple.instruction().a, null);
+            default -> expression;
+        };
     }
 
     private void move(Expression loaded, int register) {
@@ -166,16 +166,15 @@ final class FunctionBuilder {
     }
 
     void assign(Expression target, Expression source) {
-        if (target instanceof Local local) {
-            move(load(source), local.register());
-        } else if (target instanceof Captured captured) {
-            emit(Op.SET_UPVALUE, captured.index(), operand(source).operand(), 0);
-        } else if (target instanceof Global global) {
-            emit(Op.SET_GLOBAL, global.key(), operand(source).operand(), 0);
-        } else {
-            Field field = (Field) target;
-            Instruction write = emit(Op.SET_FIELD, field.table().operand(), field.key(), operand(source).operand());
-            write.names = memory.share(Collections.singletonList(field.table().name()));
+        switch (target) {
+            case Local local -> move(load(source), local.register());
+            case Captured captured -> emit(Op.SET_UPVALUE, captured.index(), operand(source).operand(), 0);
+            case Global global -> emit(Op.SET_GLOBAL, global.key(), operand(source).operand(), 0);
+            default -> {
+                Field field = (Field) target;
+                Instruction write = emit(Op.SET_FIELD, field.table().operand(), field.key(), operand(source).operand());
+                write.names = memory.share(Collections.singletonList(field.table().name()));
+            }
         }
     }
 

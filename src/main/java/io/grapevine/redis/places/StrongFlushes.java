@@ -80,7 +80,7 @@ final class StrongFlushes {
         }
 
         private void flushMerged(boolean areStrongKeysGone) {
-            client.connection().resume(request, (resumed, flush, unused) -> keyspace.flush(resumed, flush, database == ALL_DATABASES, (same, done, reply) -> {
+            client.connection().resume(request, (resumed, flush, _) -> keyspace.flush(resumed, flush, database == ALL_DATABASES, (same, done, reply) -> {
                 if (!areStrongKeysGone) {
                     throw new CommandException("TRYAGAIN all entries are removed, but not all strong keys (strong.keys): " + service.problem());
                 }

@@ -49,27 +49,32 @@ public final class RdbWriter {
     private static byte[] write(@Nullable TypedValue value, Supplier<byte[]> asString) {
         RdbWriter writer = new RdbWriter();
         short version = VERSION;
-        if (value instanceof HashValue hash) {
-            long first = hash.firstDeadline();
-            version = first == HashValue.NEVER ? VERSION : HIGHEST_VERSION;
-            writer.write(hash, first);
-        } else if (value instanceof ListValue list) {
-            writer.begin(LIST, list.size());
-            list.visit(0, list.size(), writer::add);
-        } else if (value instanceof SetValue set) {
-            writer.begin(SET, set.size());
-            set.visit(0, set.size(), writer::add);
-        } else if (value instanceof SortedSetValue sorted) {
-            writer.begin(SORTED_SET, sorted.size());
-            sorted.visit(0, sorted.size(), (member, score) -> {
-                writer.add(member);
-                writer.reserve(Double.BYTES).putDouble(score);
-            });
-        } else if (value instanceof StreamValue stream) {
-            RdbStream.write(stream, writer);
-        } else {
-            writer.reserve(1).put(STRING);
-            writer.add(asString.get());
+        switch (value) {
+            case HashValue hash -> {
+                long first = hash.firstDeadline();
+                version = first == HashValue.NEVER ? VERSION : HIGHEST_VERSION;
+                writer.write(hash, first);
+            }
+            case ListValue list -> {
+                writer.begin(LIST, list.size());
+                list.visit(0, list.size(), writer::add);
+            }
+            case SetValue set -> {
+                writer.begin(SET, set.size());
+                set.visit(0, set.size(), writer::add);
+            }
+            case SortedSetValue sorted -> {
+                writer.begin(SORTED_SET, sorted.size());
+                sorted.visit(0, sorted.size(), (member, score) -> {
+                    writer.add(member);
+                    writer.reserve(Double.BYTES).putDouble(score);
+                });
+            }
+            case StreamValue stream -> RdbStream.write(stream, writer);
+            case null, default -> {
+                writer.reserve(1).put(STRING);
+                writer.add(asString.get());
+            }
         }
         return writer.finish(version);
     }

@@ -127,7 +127,7 @@ public final class LuaReplies {
 
     private static int size(LuaTable table) {
         int size = 0;
-        for (LuaTable.Entry unused : table.entries()) {
+        for (LuaTable.Entry _ : table.entries()) {
             size++;
         }
         return size;

@@ -138,22 +138,27 @@ public final class Glob implements KeyFilter {
             boolean plain = true;
             while (at < pattern.length && count < MAX_STEPS) {
                 byte next = pattern[at++];
-                if (next == '*') {
-                    plain = false;
-                    if (count == 0 || steps[count - 1] != STAR) {
-                        steps[count++] = STAR;
+                switch (next) {
+                    case '*' -> {
+                        plain = false;
+                        if (count == 0 || steps[count - 1] != STAR) {
+                            steps[count++] = STAR;
+                        }
                     }
-                } else if (next == '?') {
-                    plain = false;
-                    steps[count++] = 256;
-                } else if (next == '[') {
-                    plain = false;
-                    steps[count++] = add(brackets());
-                } else {
-                    byte letter = next == '\\' && at < pattern.length ? pattern[at++] : next;
-                    steps[count++] = only(letter & 0xff);
-                    if (plain) {
-                        prefix.write(letter);
+                    case '?' -> {
+                        plain = false;
+                        steps[count++] = 256;
+                    }
+                    case '[' -> {
+                        plain = false;
+                        steps[count++] = add(brackets());
+                    }
+                    default -> {
+                        byte letter = next == '\\' && at < pattern.length ? pattern[at++] : next;
+                        steps[count++] = only(letter & 0xff);
+                        if (plain) {
+                            prefix.write(letter);
+                        }
                     }
                 }
             }

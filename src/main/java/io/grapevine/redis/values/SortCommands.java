@@ -199,15 +199,15 @@ public final class SortCommands {
         if (value instanceof ListValue || value instanceof SetValue || value instanceof SortedSetValue) {
             memory.add(value.size(), 2 * WorkingMemory.LISTED_BYTES, value.mostEncodedBytes());
         }
-        if (value instanceof ListValue list) {
-            return list.range(0, list.size());
-        } else if (value instanceof SetValue set) {
-            return SetEntries.elements(set);
-        } else if (value instanceof SortedSetValue sorted) {
-            List<byte[]> members = new ArrayList<>(sorted.size());
-            sorted.visit(0, sorted.size(), (member, score) -> members.add(member));
-            return members;
-        }
-        throw new UncheckedCommandException(TypedErrors.wrongType());
+        return switch (value) {
+            case ListValue list -> list.range(0, list.size());
+            case SetValue set -> SetEntries.elements(set);
+            case SortedSetValue sorted -> {
+                List<byte[]> members = new ArrayList<>(sorted.size());
+                sorted.visit(0, sorted.size(), (member, score) -> members.add(member));
+                yield members;
+            }
+            case null, default -> throw new UncheckedCommandException(TypedErrors.wrongType());
+        };
     }
 }

@@ -272,7 +272,7 @@ public final class WaitingClients {
         keyCount -= waiter.keys.size();
         heldBytes -= waiter.heldBytes;
         for (ByteName key : waiter.keys) {
-            byKey.computeIfPresent(key, (unused, others) -> {
+            byKey.computeIfPresent(key, (_, others) -> {
                 others.remove(waiter);
                 return others.isEmpty() ? null : others;
             });

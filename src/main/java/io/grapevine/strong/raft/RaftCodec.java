@@ -44,29 +44,36 @@ public final class RaftCodec {
     public static void write(Output out, long groupTag, Voter to, RaftMessage message, long nowNanos) {
         RaftId.voterOf(message.getSender()).write(out.i64(groupTag).i32(to.serial()));
         out.i32(message.getTerm());
-        if (message instanceof AppendEntriesRequest append) {
-            out.u8(TYPES.encode(Type.APPEND)).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex()).i64(append.getCommitIndex())
-                    .i64(append.getQuerySequenceNumber()).i64(append.getFlowControlSequenceNumber())
-                    .list(append.getLogEntries(), (LogEntry entry, Output into) -> writeEntry(into, entry, nowNanos, true));
-        } else if (message instanceof AppendEntriesSuccessResponse success) {
-            out.u8(TYPES.encode(Type.APPENDED)).i64(success.getLastLogIndex()).i64(success.getQuerySequenceNumber()).i64(success.getFlowControlSequenceNumber());
-        } else if (message instanceof AppendEntriesFailureResponse failure) {
-            out.u8(TYPES.encode(Type.NOT_APPENDED)).i64(failure.getExpectedNextIndex()).i64(failure.getQuerySequenceNumber())
-                    .i64(failure.getFlowControlSequenceNumber());
-        } else if (message instanceof InstallSnapshotRequest snapshot) {
-            writeSnapshot(out.u8(TYPES.encode(Type.SNAPSHOT)), snapshot.getGroupMembersView(), snapshot.getSnapshotTerm(), snapshot.getSnapshotIndex());
-            out.i64(snapshot.getQuerySequenceNumber()).i64(snapshot.getFlowControlSequenceNumber());
-        } else if (message instanceof PreVoteRequest request) {
-            out.u8(TYPES.encode(Type.PRE_VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
-        } else if (message instanceof PreVoteResponse response) {
-            out.u8(TYPES.encode(Type.PRE_VOTED)).flag(response.isGranted());
-        } else if (message instanceof VoteRequest request) {
-            out.u8(TYPES.encode(Type.VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex()).flag(request.isSticky());
-        } else if (message instanceof VoteResponse response) {
-            out.u8(TYPES.encode(Type.VOTED)).flag(response.isGranted());
-        } else {
-            TriggerLeaderElectionRequest request = (TriggerLeaderElectionRequest) message;
-            out.u8(TYPES.encode(Type.ELECT)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
+        switch (message) {
+            case AppendEntriesRequest append ->
+                out.u8(TYPES.encode(Type.APPEND)).i32(append.getPreviousLogTerm()).i64(append.getPreviousLogIndex())
+                        .i64(append.getCommitIndex())
+                        .i64(append.getQuerySequenceNumber()).i64(append.getFlowControlSequenceNumber())
+                        .list(append.getLogEntries(),
+                                (LogEntry entry, Output into) -> writeEntry(into, entry, nowNanos, true));
+            case AppendEntriesSuccessResponse success ->
+                out.u8(TYPES.encode(Type.APPENDED)).i64(success.getLastLogIndex())
+                        .i64(success.getQuerySequenceNumber()).i64(success.getFlowControlSequenceNumber());
+            case AppendEntriesFailureResponse failure ->
+                out.u8(TYPES.encode(Type.NOT_APPENDED)).i64(failure.getExpectedNextIndex())
+                        .i64(failure.getQuerySequenceNumber())
+                        .i64(failure.getFlowControlSequenceNumber());
+            case InstallSnapshotRequest snapshot -> {
+                writeSnapshot(out.u8(TYPES.encode(Type.SNAPSHOT)), snapshot.getGroupMembersView(),
+                        snapshot.getSnapshotTerm(), snapshot.getSnapshotIndex());
+                out.i64(snapshot.getQuerySequenceNumber()).i64(snapshot.getFlowControlSequenceNumber());
+            }
+            case PreVoteRequest request ->
+                out.u8(TYPES.encode(Type.PRE_VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
+            case PreVoteResponse response -> out.u8(TYPES.encode(Type.PRE_VOTED)).flag(response.isGranted());
+            case VoteRequest request ->
+                out.u8(TYPES.encode(Type.VOTE)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex())
+                        .flag(request.isSticky());
+            case VoteResponse response -> out.u8(TYPES.encode(Type.VOTED)).flag(response.isGranted());
+            default -> {
+                TriggerLeaderElectionRequest request = (TriggerLeaderElectionRequest) message;
+                out.u8(TYPES.encode(Type.ELECT)).i32(request.getLastLogTerm()).i64(request.getLastLogIndex());
+            }
         }
     }
 

@@ -38,25 +38,29 @@ final class Json {
 
     private static Json read(JsonParser parser, String document) throws IOException {
         JsonToken token = parser.currentToken();
-        if (token == JsonToken.START_OBJECT) {
-            int from = (int) parser.currentTokenLocation().getCharOffset();
-            Map<String, Json> fields = new LinkedHashMap<>();
-            while (parser.nextToken() == JsonToken.FIELD_NAME) {
-                String name = parser.currentName();
-                parser.nextToken();
-                fields.put(name, read(parser, document));
+        return switch (token) {
+            case START_OBJECT -> {
+                int from = (int) parser.currentTokenLocation().getCharOffset();
+                Map<String, Json> fields = new LinkedHashMap<>();
+                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                    String name = parser.currentName();
+                    parser.nextToken();
+                    fields.put(name, read(parser, document));
+                }
+                int to = (int) parser.currentLocation().getCharOffset();
+                yield new Json(document.substring(from, to), List.of(), fields, false);
             }
-            return new Json(document.substring(from, (int) parser.currentLocation().getCharOffset()), List.of(), fields, false);
-        } else if (token == JsonToken.START_ARRAY) {
-            List<Json> items = new ArrayList<>();
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
-                items.add(read(parser, document));
+            case START_ARRAY -> {
+                List<Json> items = new ArrayList<>();
+                while (parser.nextToken() != JsonToken.END_ARRAY) {
+                    items.add(read(parser, document));
+                }
+                yield new Json("", items, Map.of(), false);
             }
-            return new Json("", items, Map.of(), false);
-        } else if (token == null) {
-            throw new IOException("the document is not complete");
-        }
-        return token == JsonToken.VALUE_NULL ? NULL : new Json(parser.getText(), List.of(), Map.of(), false);
+            case null -> throw new IOException("the document is not complete");
+            case VALUE_NULL -> NULL;
+            default -> new Json(parser.getText(), List.of(), Map.of(), false);
+        };
     }
 
     /** Writes a text as a JSON string. */

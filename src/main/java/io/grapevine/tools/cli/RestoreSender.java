@@ -107,13 +107,14 @@ final class RestoreSender {
         for (int i = 0; i < items.size(); i++) {
             RestoreOutcome outcome = RestoreOutcome.of(letters.charAt(i));
             counts.merge(outcome, 1L, Long::sum);
-            if (outcome == RestoreOutcome.RETRY) {
-                again.add(items.get(i));
-                obstacle = reason(answer, i);
-            } else if (outcome == RestoreOutcome.FAILED) {
-                onFailed.accept(items.get(i), reason(answer, i));
-            } else if (outcome == RestoreOutcome.REFUSED) {
-                refusal = reason(answer, i);
+            switch (outcome) {
+                case RETRY -> {
+                    again.add(items.get(i));
+                    obstacle = reason(answer, i);
+                }
+                case FAILED -> onFailed.accept(items.get(i), reason(answer, i));
+                case REFUSED -> refusal = reason(answer, i);
+                default -> {}
             }
         }
         if (!refusal.isEmpty()) {

@@ -41,7 +41,7 @@ final class JobsOnce extends Judge {
 
     /** A job was brought, which somebody may have taken already. */
     synchronized void onBrought(String queue, String job, Call call) {
-        queue(queue).brought.computeIfPresent(job, (unused, before) -> call.beganNanos());
+        queue(queue).brought.computeIfPresent(job, (_, before) -> call.beganNanos());
     }
 
     synchronized void onUnknown(String queue) {

@@ -61,20 +61,18 @@ public final class AtomicClient {
     private NodeClient.Answer ask(Operation operation) throws IOException {
         String key = "/v1/atomic/" + operation.key();
         String lock = "/v1/locks/" + operation.key();
-        if (operation instanceof Put put) {
-            return call("PUT", key, put.value().toArray(), put.condition());
-        } else if (operation instanceof Remove remove) {
-            return call("DELETE", key, NO_BODY, remove.condition());
-        } else if (operation instanceof Add add) {
-            return client.call("POST", key + "?add=" + add.by(), NO_BODY, WAIT, "1s");
-        } else if (operation instanceof Acquire acquire) {
-            return client.call("POST", lock + "?ttl=" + acquire.ttlMillis() + "ms", NO_BODY, WAIT, "1s");
-        } else if (operation instanceof Renew renew) {
-            return client.call("PUT", lock + "?ttl=" + renew.ttlMillis() + "ms&token=" + renew.token(), NO_BODY, WAIT, "1s");
-        } else if (operation instanceof Release release) {
-            return client.call("DELETE", lock + "?token=" + release.token(), NO_BODY, WAIT, "1s");
-        }
-        return client.call("GET", operation instanceof Get ? key : lock, NO_BODY, WAIT, "1s");
+        return switch (operation) {
+            case Put put -> call("PUT", key, put.value().toArray(), put.condition());
+            case Remove remove -> call("DELETE", key, NO_BODY, remove.condition());
+            case Add add -> client.call("POST", key + "?add=" + add.by(), NO_BODY, WAIT, "1s");
+            case Acquire acquire ->
+                client.call("POST", lock + "?ttl=" + acquire.ttlMillis() + "ms", NO_BODY, WAIT, "1s");
+            case Renew renew ->
+                client.call("PUT", lock + "?ttl=" + renew.ttlMillis() + "ms&token=" + renew.token(), NO_BODY, WAIT,
+                        "1s");
+            case Release release -> client.call("DELETE", lock + "?token=" + release.token(), NO_BODY, WAIT, "1s");
+            default -> client.call("GET", operation instanceof Get ? key : lock, NO_BODY, WAIT, "1s");
+        };
     }
 
     private NodeClient.Answer call(String method, String path, byte[] body, Condition condition) throws IOException {

@@ -161,17 +161,13 @@ final class GroupRulesTest {
     }
 
     private static String describe(Decision decision) {
-        if (decision instanceof Decision.Join join) {
-            return "join " + (char) join.group().lineage() + join.group().generation();
-        } else if (decision instanceof Decision.AwaitNodes nodes) {
-            return "await nodes " + nodes.names();
-        } else if (decision instanceof Decision.AwaitLoads loads) {
-            return "await loads " + loads.names();
-        } else if (decision instanceof Decision.AwaitDisks disks) {
-            return "await disks " + disks.names();
-        } else if (decision instanceof Decision.AwaitChoice) {
-            return decision.mayServe() ? "choice, serves" : "choice, waits";
-        }
-        return decision instanceof Decision.Found ? "found" : "stay";
+        return switch (decision) {
+            case Decision.Join join -> "join " + (char) join.group().lineage() + join.group().generation();
+            case Decision.AwaitNodes nodes -> "await nodes " + nodes.names();
+            case Decision.AwaitLoads loads -> "await loads " + loads.names();
+            case Decision.AwaitDisks disks -> "await disks " + disks.names();
+            case Decision.AwaitChoice _ -> decision.mayServe() ? "choice, serves" : "choice, waits";
+            default -> decision instanceof Decision.Found ? "found" : "stay";
+        };
     }
 }

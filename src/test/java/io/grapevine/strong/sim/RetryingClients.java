@@ -213,19 +213,16 @@ final class RetryingClients {
         return (node, attempt, onReply) -> {
             SimulatedThread thread = new SimulatedThread(simulator, node);
             thread.execute(() -> {
-                var unused = node.cache()
-                        .router()
-                        .submit(write.as(attempt), thread)
-                        .thenAccept(result -> {
-                            boolean isSum = write.kind == EntryWrite.Kind.INCREMENT;
-                            onReply.accept(
-                                    !result.isDone()
-                                            ? result.status().toString()
-                                            : WRITTEN + " "
-                                                    + (isSum
-                                                            ? result.written().text()
-                                                            : result.written().version()));
-                        });
+                var _ = node.cache().router().submit(write.as(attempt), thread).thenAccept(result -> {
+                    boolean isSum = write.kind == EntryWrite.Kind.INCREMENT;
+                    onReply.accept(
+                            !result.isDone()
+                                    ? result.status().toString()
+                                    : WRITTEN + " "
+                                            + (isSum
+                                                    ? result.written().text()
+                                                    : result.written().version()));
+                });
             });
         };
     }

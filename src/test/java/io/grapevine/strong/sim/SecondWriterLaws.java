@@ -39,7 +39,7 @@ final class SecondWriterLaws {
 
     private static final List<Step> KEEPING = List.of(Step.PUT, Step.ADD, Step.LONG_TOUCH);
 
-    private enum Step {
+    enum Step {
         PUT,
         SHORT_PUT,
         ADD,
