@@ -42,25 +42,51 @@ final class StaleRedisTest {
             soon().until(() -> run(sentinelPort, local).contains("\"" + port + "\""));
             assertThat(cluster.client(0).json("/v1/doctor").toString()).contains("refuses-on-one-port");
 
-            try (RespClient subscriber = new RespClient(port)) {
-                subscriber.run("SUBSCRIBE news");
-                network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
+            network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
 
-                // On a busy machine, the node may be stale before the command arrives.
-                String reply = run(port, "DEL session");
-                assertThat(reply).startsWith(cluster.node(0).cache().get("session") == null ? "closed" : "-NOREPLICAS");
+            // On a busy machine, the node may be stale before the command arrives.
+            String reply = run(port, "DEL session");
+            assertThat(reply).startsWith(cluster.node(0).cache().get("session") == null ? "closed" : "-NOREPLICAS");
 
-                soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
-                soon().until(() -> !run(sentinelPort, local).contains("\"" + port + "\""));
-                // The failover itself closes the connections that are open at that moment.
-                soon().until(() -> isRefusedAndClosed(port, "SET other 1"));
-                assertThat(subscriber.run("PING")).contains("pong");
-            }
+            soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
+            soon().until(() -> !run(sentinelPort, local).contains("\"" + port + "\""));
+            // The failover itself closes the connections that are open at that moment.
+            soon().until(() -> isRefusedAndClosed(port, "SET other 1"));
             assertThat(cluster.node(0).cache().get("other")).isNull();
 
             network.heal();
             soon().until(() -> run(port, "SET other 1").equals("+OK"));
             soon().until(() -> run(sentinelPort, local).contains("\"" + port + "\""));
+        }
+    }
+
+    /** The nodes have no sentinel port, because a failover would close all connections of the former primary. */
+    @Test
+    void aSubscriberStaysConnectedWhileRefusedClientsAreSentAway() throws IOException {
+        List<Integer> ports = Ports.free(6);
+        List<Integer> advertised = ports.subList(3, 6);
+        try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
+                Cluster cluster = Cluster.empty(3)) {
+            for (int index : List.of(0, 1, 2)) {
+                cluster.start(config -> {
+                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
+                    config.withRedis().redis().put("whenStale", "refuse");
+                    return config.gossipPort(ports.get(index)).seeds(advertised);
+                });
+            }
+            cluster.awaitReady();
+            int port = cluster.node(0).redis().port();
+            soon().until(() -> run(port, "SET session ada").equals("+OK"));
+
+            try (RespClient subscriber = new RespClient(port)) {
+                subscriber.run("SUBSCRIBE news");
+                network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
+                soon().until(() -> run(port, "GET session").startsWith("-MASTERDOWN"));
+                soon().until(() -> cluster.node(0).driver().status().releasesClients());
+                soon().until(() -> isRefusedAndClosed(port, "SET other 1"));
+
+                assertThat(subscriber.run("PING")).contains("pong");
+            }
         }
     }
 
