@@ -46,7 +46,7 @@
       <plugin>
         <groupId>org.openapitools</groupId>
         <artifactId>openapi-generator-maven-plugin</artifactId>
-        <version>7.29.0</version>
+        <version>7.27.0</version>
         <configuration>
           <inputSpec>${project.basedir}/openapi.yaml</inputSpec>
           <generateApiTests>false</generateApiTests>
