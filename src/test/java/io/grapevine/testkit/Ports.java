@@ -17,8 +17,12 @@ import java.util.List;
  */
 public final class Ports implements AutoCloseable {
 
-    /** The ephemeral range begins at 32,768 on Linux, and later elsewhere. */
-    private static final int FIRST = 10_000;
+    /**
+     * The servers of the JCache TCK take ports from 10,000 to 10,011 whenever those are free, as during the restart of
+     * a node. The ephemeral range begins at 32,768 on Linux, and later elsewhere.
+     */
+    private static final int FIRST = 10_500;
+
     private static final int BLOCKS = 40;
     /** The number of ports in a block. After that, they are reused. */
     private static final int BLOCK = 500;
