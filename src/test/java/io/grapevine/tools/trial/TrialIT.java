@@ -110,6 +110,7 @@ final class TrialIT {
             elections.worst(WORST_ELECTIONS).forEach(election -> System.err.println("trial: " + election + ", " + faults.before(election.time())));
             assertThat(result.faults()).as(() -> report + "\nto repeat: " + again).isZero();
             assertThat(result.notRemoved()).isEmpty();
+            sessions.assertEnough();
             // Another version may lack these features.
             if (MINUTES >= LONG_MINUTES && !TrialNodes.isOtherVersion()) {
                 assertThat(judges.restored().verdict().checks()).as("reads after a successful restore; left out: %s", result.problems()).isPositive();
