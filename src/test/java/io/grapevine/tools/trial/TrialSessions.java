@@ -22,8 +22,8 @@ final class TrialSessions implements AutoCloseable {
     /** More than they take of {@code cache.maxBytes}. */
     static final long BYTES = COUNT * 256L;
 
-    private static final long TTL_MILLIS =
-            Duration.ofMinutes(Long.getLong("grapevine.trial.sessionMinutes", 10)).toMillis();
+    private static final long TTL_MILLIS = Duration.ofMinutes(Long.getLong("grapevine.trial.sessionMinutes", 10))
+            .toMillis();
     private static final long SAMPLE_MILLIS = 5_000;
     private static final int SAMPLES_PER_REPORT = 12;
     /** A batch waits for the peers, which can take a second during a fault. One writer would fall behind. */
