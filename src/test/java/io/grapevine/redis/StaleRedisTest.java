@@ -8,12 +8,14 @@ import io.grapevine.config.ConfigReader;
 import io.grapevine.config.NodeConfig;
 import io.grapevine.config.WhenStale;
 import io.grapevine.testkit.Cluster;
+import io.grapevine.testkit.ConfigText;
 import io.grapevine.testkit.DistantNodes;
 import io.grapevine.testkit.Ports;
 import io.grapevine.testkit.Slow;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,14 +29,8 @@ final class StaleRedisTest {
         List<Integer> advertised = ports.subList(3, 6);
         try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
                 Cluster cluster = Cluster.empty(3)) {
-            for (int index : List.of(0, 1, 2)) {
-                cluster.start(config -> {
-                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
-                    config.withRedis().redis().put("whenStale", "refuse").put("sentinelPort", 0);
-                    return config.gossipPort(ports.get(index)).seeds(advertised);
-                });
-            }
-            cluster.awaitReady();
+            startRefusingNodes(
+                    cluster, ports, advertised, config -> config.redis().put("sentinelPort", 0));
             int port = cluster.node(0).redis().port();
             int sentinelPort = cluster.node(0).sentinel().port();
             String local = "SENTINEL get-master-addr-by-name local";
@@ -67,14 +63,7 @@ final class StaleRedisTest {
         List<Integer> advertised = ports.subList(3, 6);
         try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
                 Cluster cluster = Cluster.empty(3)) {
-            for (int index : List.of(0, 1, 2)) {
-                cluster.start(config -> {
-                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
-                    config.withRedis().redis().put("whenStale", "refuse");
-                    return config.gossipPort(ports.get(index)).seeds(advertised);
-                });
-            }
-            cluster.awaitReady();
+            startRefusingNodes(cluster, ports, advertised, _ -> {});
             int port = cluster.node(0).redis().port();
             soon().until(() -> run(port, "SET session ada").equals("+OK"));
 
@@ -98,19 +87,13 @@ final class StaleRedisTest {
         List<Integer> advertised = ports.subList(3, 6);
         try (DistantNodes network = new DistantNodes(ports.subList(0, 3), advertised, 0);
                 Cluster cluster = Cluster.empty(3)) {
-            for (int index : List.of(0, 1, 2)) {
-                cluster.start(config -> {
-                    config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
-                    config.withRedis().redis().put("whenStale", "refuse");
-                    if (hasSource) {
-                        config.source("s:").put("http", "http://127.0.0.1:" + ports.get(6) + "/{key}");
-                    } else {
-                        config.strong().putArray("keys").add("s:");
-                    }
-                    return config.gossipPort(ports.get(index)).seeds(advertised);
-                });
-            }
-            cluster.awaitReady();
+            startRefusingNodes(cluster, ports, advertised, config -> {
+                if (hasSource) {
+                    config.source("s:").put("http", "http://127.0.0.1:" + ports.get(6) + "/{key}");
+                } else {
+                    config.strong().putArray("keys").add("s:");
+                }
+            });
             int port = cluster.node(0).redis().port();
             soon().until(() -> run(port, "SET session ada").equals("+OK"));
             network.cut((from, to) -> from == 0 || to == 0, node -> node == 0);
@@ -142,6 +125,20 @@ final class StaleRedisTest {
                         .redis()
                         .whenStale())
                 .isEqualTo(WhenStale.MARK);
+    }
+
+    /** Starts three nodes with {@code redis.whenStale: refuse}, and waits until they are ready. */
+    private static void startRefusingNodes(
+            Cluster cluster, List<Integer> gossipPorts, List<Integer> advertised, Consumer<ConfigText> moreSettings) {
+        for (int index : List.of(0, 1, 2)) {
+            cluster.start(config -> {
+                config.gossip().put("advertise", "127.0.0.1:" + advertised.get(index));
+                config.withRedis().redis().put("whenStale", "refuse");
+                moreSettings.accept(config);
+                return config.gossipPort(gossipPorts.get(index)).seeds(advertised);
+            });
+        }
+        cluster.awaitReady();
     }
 
     private static boolean isRefusedAndClosed(int port, String command) {
