@@ -198,8 +198,8 @@ final class SnapshotKeeper {
         String disk = "the disk of " + settings.directory();
         if (counters.isOverdue()) {
             report(NodeEvent.Level.ALARM, "snapshot-overdue", "a snapshot is overdue, because " + disk
-                    + " has not answered for " + Watchdog.STALL_SECONDS + " s. Merged keys are still served,"
-                    + " but this node does not save their changes");
+                    + " has not answered for " + Watchdog.STALL_SECONDS + " s, or the process lacks CPU time."
+                    + " Merged keys are still served, but this node does not save their changes");
         } else if (!failing) {
             report(NodeEvent.Level.INFO, "snapshot-again", disk + " answers again");
         }

@@ -200,8 +200,9 @@ public final class Snapshots {
                 })
                 .otherwise(e -> {
                     counters.failed.increment();
-                    report(NodeEvent.Level.ALARM, "snapshot-failed", "the last snapshot could not be written, because the disk of "
-                            + settings.directory() + " does not answer: " + keeper.unsavedChanges());
+                    report(NodeEvent.Level.ALARM, "snapshot-failed", "the last snapshot was not written in time,"
+                            + " because the disk of " + settings.directory() + " does not answer, or the process"
+                            + " lacks CPU time: " + keeper.unsavedChanges());
                     return null;
                 })
                 .eventually(this::finish);

@@ -135,6 +135,8 @@ final class SnapshotsTest {
         Snapshots snapshots =
                 new Snapshots(vertx, machine.driver, machine.section, new SnapshotSettings(disk, "node", "sim", 20, false), lock, machine.counters);
         Cluster.result(snapshots.end(10L * Patience.MILLIS));
+        machine.driver.endLoop();
+        assertThat(machine.events.getLast().text()).contains("does not answer", "lacks CPU time");
         assertThat(machine.reported()).containsExactly("ALARM snapshot-failed");
         FailingDisk.hanging(disk).clear();
     }

@@ -27,6 +27,7 @@ public final class NodeGroup {
     private static final Logger LOG = LoggerFactory.getLogger(NodeGroup.class);
 
     private final Launcher launcher;
+    private final long maxLeaveSeconds;
     private final List<RunningNode> nodes = new ArrayList<>();
     private final CompletableFuture<Refusal> refusal = new CompletableFuture<>();
     private boolean starting;
@@ -34,7 +35,12 @@ public final class NodeGroup {
     private boolean allLeft = true;
 
     NodeGroup(Launcher launcher) {
+        this(launcher, MAX_LEAVE_SECONDS);
+    }
+
+    NodeGroup(Launcher launcher, long maxLeaveSeconds) {
         this.launcher = launcher;
+        this.maxLeaveSeconds = maxLeaveSeconds;
     }
 
     /**
@@ -118,8 +124,14 @@ public final class NodeGroup {
         long drainNanos = nodes.stream().mapToLong(RunningNode::drainNanos).max().orElse(0);
         try {
             CompletableFuture.allOf(leaving.toArray(CompletableFuture<?>[]::new))
-                    .get(drainNanos + TimeUnit.SECONDS.toNanos(MAX_LEAVE_SECONDS), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+                    .get(drainNanos + TimeUnit.SECONDS.toNanos(maxLeaveSeconds), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException _) {
+            LOG.atError().addKeyValue(LogContext.EVENT, "leave-failed").log(
+                    "a node has not stopped within {} s, so the process exits without waiting for it. Its peers may"
+                            + " take that for a crash. Check whether the process lacks CPU time, or its disk is slow",
+                    maxLeaveSeconds);
+            allLeft = false;
+        } catch (ExecutionException e) {
             LOG.atError().addKeyValue(LogContext.EVENT, "leave-failed").setCause(e).log("a node could not leave its cluster properly");
             allLeft = false;
         } catch (InterruptedException e) {
